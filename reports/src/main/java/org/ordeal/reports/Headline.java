@@ -233,7 +233,7 @@ public record Headline(String what, String who, @Nullable Failure failure) {
 
   /** Returns what happened, and the id of its known defect or the word "new". */
   public String brief() {
-    if (failure == null) {
+    if (failure == null || failure.isOfProgram()) {
       return what;
     }
     String other =
@@ -257,7 +257,8 @@ public record Headline(String what, String who, @Nullable Failure failure) {
     Map<String, String> symptoms = new LinkedHashMap<>(); // A remedy is given once.
     for (Headline one : all) {
       String what = all.size() == 1 ? "" : one.what + ". ";
-      one.label().ifPresent(label -> symptoms.merge(label, what, String::concat));
+      String remedy = one.failure != null && one.failure.isOfProgram() ? " " + one.who : "";
+      one.label().ifPresent(label -> symptoms.merge(label + remedy, what, String::concat));
     }
     return symptoms.entrySet().stream().map(one -> one.getValue() + one.getKey()).toList();
   }

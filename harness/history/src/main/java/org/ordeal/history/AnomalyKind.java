@@ -101,6 +101,17 @@ public enum AnomalyKind {
   HANGS("A broker that was started on a crash image does not answer."),
   /** No fault of the broker's recovery: the images are not its whole store. */
   STORED_ELSEWHERE("A broker on a crash image serves a message that was sent after the crash."),
+  /** The first of the anomalies {@linkplain #isOfProgram of a user's program}. */
+  CONFLICTING_MEMBERS("Members of a program's group differ in subscriptions, or share an id."),
+  UNPROCESSED("A message that a program committed and never processed."),
+  UNFINISHED("A message that a program received, and did not finish within the wait."),
+  UNCONSUMED("A stored message that a program's group never asked for."),
+  DROPPED("A key that a program accepted and never processed."),
+  UNACCEPTED("A key that a program processed and never accepted."),
+  REPEATED_EFFECT("An effect that must be unique, and that a program had twice for one key."),
+  OUT_OF_ORDER("A message that a program processed after a later message of its sequence."),
+  CHECK_FAILED("The user's check of a program's data has failed."),
+
   /** An anomaly of a check that is no part of Ordeal; its summary says what it is. */
   OTHER("An anomaly of a plug-in's own.");
 
@@ -130,6 +141,11 @@ public enum AnomalyKind {
   /** Returns the causes that may waive an occurrence; empty where nothing does. */
   public Set<LossCause> causes() {
     return causes;
+  }
+
+  /** Returns whether its cause lies in a user's program or its client library, and in no broker. */
+  public boolean isOfProgram() {
+    return compareTo(CONFLICTING_MEMBERS) >= 0 && this != OTHER;
   }
 
   /** Returns whether the check of this name, one of Ordeal's own, can report the anomaly. */
@@ -171,6 +187,8 @@ public enum AnomalyKind {
       case SKIPPED_BY_TAG -> check.equals("tags");
       case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART, FORGOTTEN -> check.equals("inspection");
       case NOT_SERVING, DOES_NOT_START, HANGS, STORED_ELSEWHERE, OTHER -> false;
+      case CONFLICTING_MEMBERS, UNPROCESSED, UNFINISHED, UNCONSUMED -> false;
+      case DROPPED, UNACCEPTED, REPEATED_EFFECT, OUT_OF_ORDER, CHECK_FAILED -> false;
     };
   }
 
@@ -207,6 +225,8 @@ public enum AnomalyKind {
       case NOT_DURABLE -> List.of("the wait for the flush", "a new log file", "a failed sync");
       case NOT_SERVING, DOES_NOT_START, HANGS -> List.of("the server's log");
       case DUPLICATE_BY_CLIENT, STORED_ELSEWHERE, OTHER -> List.of();
+      case CONFLICTING_MEMBERS, UNPROCESSED, UNFINISHED, UNCONSUMED -> List.of("the consumer");
+      case DROPPED, UNACCEPTED, REPEATED_EFFECT, OUT_OF_ORDER, CHECK_FAILED -> List.of();
     };
   }
 

@@ -369,7 +369,13 @@ public record Results(
     /** Returns whether neither a known defect nor the settings explain it. */
     @JsonIgnore
     public boolean isNew() {
-      return known == null && evidence.allowed == null;
+      return known == null && evidence.allowed == null && !isOfProgram();
+    }
+
+    /** Returns whether a user's program has caused it. */
+    @JsonIgnore
+    public boolean isOfProgram() {
+      return kind().filter(AnomalyKind::isOfProgram).isPresent();
     }
 
     /** Returns its worst anomaly, from which the others follow; empty if it has none. */
@@ -396,6 +402,9 @@ public record Results(
 
     /** Says whether it is known or allowed and what to do, or that it is new. */
     public String recognition() {
+      if (isOfProgram()) {
+        return "The cause lies in the program or its client library.";
+      }
       if (known == null && evidence.allowed != null) {
         return evidence.allowed;
       }

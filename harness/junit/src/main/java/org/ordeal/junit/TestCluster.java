@@ -230,9 +230,9 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Does what {@link #assertNoneLost} does, and fails if the client library of a consumer group has
-   * not received each message that passes its filter. Waits until none has come for up to 150 s.
-   * Each member of a broadcast group must get all.
+   * Does what {@link #assertNoneLost} does, and fails if a consumer group has not committed or
+   * acknowledged each message that passes its filter. Waits until it has made no progress for up to
+   * 150 s. A group that keeps its offsets elsewhere, as a broadcast group does, cannot pass.
    */
   public void assertAllConsumed(String topic, String group) {
     check(topic, group, "lost", "missed");
@@ -251,7 +251,7 @@ public final class TestCluster implements AutoCloseable {
     awaitLeader();
     JsonNode answer = command("check", Map.of("topic", topic, "group", group));
     JsonNode program = answer.path("program");
-    program.findValuesAsText("text").forEach(System.err::println); // warnings fail nothing
+    program.path("warnings").forEach(one -> System.err.println("warning: " + one.asText()));
     boolean absent = !group.isEmpty() && program.findValuesAsText("reader").contains("");
     if (absent
         || program.path("lasts").asBoolean(true)

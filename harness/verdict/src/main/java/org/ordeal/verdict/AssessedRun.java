@@ -1,5 +1,6 @@
 package org.ordeal.verdict;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.Gap;
@@ -21,6 +23,7 @@ import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.delivery.DeliveryMeter;
 import org.ordeal.checks.delivery.PendingWork;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.Incident;
@@ -67,7 +70,7 @@ final class AssessedRun {
   private final List<RoundSpan> rounds;
 
   /** The results of the user's program, by round; none without a program. */
-  private final List<CheckResult> program;
+  private final List<RuledCheck> program;
 
   private final Assessment assessment;
   private final List<FaultProof> proven;
@@ -76,11 +79,11 @@ final class AssessedRun {
       ExposureCheck exposure, History history, List<CheckResult> found, List<CheckResult> program) {
     this.exposure = exposure;
     this.history = history;
-    this.program = program;
     info = exposure.info();
     evidence = exposure.evidence();
     rounds = RoundSpan.of(evidence);
     seen = new RunRulings(info, evidence, history, found);
+    this.program = program.stream().map(one -> RuledCheck.of(one, seen.waivers::rule)).toList();
     figures = DeliveryMeter.measure(history, evidence.faults());
     recognizer =
         Recognizer.of(
@@ -105,11 +108,14 @@ final class AssessedRun {
     failures.addAll(causes.ofUnrecovered(seen.unrecovered));
     List<Gap> gaps = new ArrayList<>(seen.gaps);
     for (int i = 0; i < program.size(); i++) {
-      if (program.get(i).verdict() == Verdict.FAIL) {
-        failures.add(Causes.ofFaults(program.get(i).reason(), rounds.get(i).faults()));
-      } else if (program.get(i).verdict() == Verdict.UNKNOWN) {
-        gaps.add(rounds.get(i).own(new Gap(UNDECIDED_CHECK, program.get(i).reason())));
+      RoundSpan round = rounds.get(i);
+      RuledCheck check = program.get(i);
+      var kinds = check.only(VIOLATED).found().stream().collect(groupingBy(Anomaly::kind));
+      for (List<Anomaly> alike : new TreeMap<>(kinds).values()) {
+        failures.add(Causes.ofRound(alike, round.faults()));
       }
+      check.undecided().forEach(gap -> gaps.add(round.own(gap)));
+      check.untested().ifPresent(why -> gaps.add(round.own(new Gap(UNDECIDED_CHECK, why))));
     }
     if (failures.isEmpty()
         && gaps.isEmpty()
@@ -192,9 +198,11 @@ final class AssessedRun {
     boolean whole = span.equals(RoundSpan.whole(evidence));
     Map<String, CheckResult> checks = new HashMap<>();
     seen.checks.forEach((name, check) -> checks.put(name, check.stored()));
-    (whole
-            ? program.stream().max(Comparator.comparing(CheckResult::verdict))
-            : program.stream().skip(rounds.indexOf(span)).findFirst())
+    program.stream()
+        .skip(whole ? 0 : rounds.indexOf(span))
+        .limit(whole ? program.size() : 1)
+        .map(RuledCheck::stored)
+        .max(Comparator.comparing(CheckResult::verdict))
         .ifPresent(check -> checks.put(check.check(), check));
     return new Results(
         part.verdict(),

@@ -32,7 +32,9 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.verdict.guarantee.Waivers;
+import org.ordeal.verdict.program.ProgramCheck;
 import org.ordeal.verdict.program.QueueReading;
+import org.ordeal.verdict.program.WireHistory;
 
 /**
  * Reaches the verdict of a run or an audit from its directory alone: {@code run.json} has the
@@ -100,12 +102,6 @@ public record Judge(
     return read(budget, true).whole();
   }
 
-  /** Returns the judge of Ordeal's own load, which leaves a user's program out. */
-  public Judge withoutProgram() {
-    RunInfo own = info.with(info.spec().withProgram(null), info.criteria());
-    return new Judge(own, evidence, source, checks, run);
-  }
-
   /**
    * Returns what the read after the last round of a running series shows, as a line of progress
    * needs it; empty if the workload has no check of logs.
@@ -138,7 +134,9 @@ public record Judge(
 
   /** Reads the history once, and runs the checks that the run names or has files for. */
   private AssessedRun read(CheckBudget budget, boolean refuses) throws IOException {
-    ExposureCheck exposure = ExposureCheck.of(info, evidence, History.of(source), run);
+    // A program's operations must not stand in for those that Ordeal's own load lacks.
+    History own = History.of(source).only(op -> !WireHistory.has(op.invocation()));
+    ExposureCheck exposure = ExposureCheck.of(info, evidence, own, run);
     History history = exposure.whole().with(exposure.copies());
     List<CheckResult> found = new ArrayList<>();
     for (String name : checks.names()) {
@@ -149,11 +147,11 @@ public record Judge(
     }
     exposure.result().ifPresent(found::add);
     Optional.ofNullable(run).flatMap(RunDirectory::readStores).ifPresent(found::add);
-    int rounds = info.spec().load().program() == null ? 0 : RoundSpan.of(evidence).size();
+    List<RoundSpan> rounds = RoundSpan.of(evidence);
     Path program = run == null ? Path.of("") : run.file(QueueReading.DIRECTORY);
     var ofProgram =
-        IntStream.range(0, rounds)
-            .mapToObj(new ProgramRounds(info, evidence, history, program)::check);
+        IntStream.range(0, info.spec().load().program() == null ? 0 : rounds.size())
+            .mapToObj(i -> ProgramCheck.of(program, i, history, rounds.get(i).faults()));
     return new AssessedRun(exposure, history, found, ofProgram.toList());
   }
 }

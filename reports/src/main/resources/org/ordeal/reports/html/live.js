@@ -88,8 +88,8 @@
       shown.push(["Lost", known ? count.format(lost) : "?",
         known ? "of " + count.format(read.counts.acknowledged) + " acknowledged, read at " + clock(read.at) : "read back to find out",
         known ? lost > 0 ? "alarm" : "calm" : ""]);
-      const program = read?.program ?? {flows: [], mistakes: [], unknown: []};
-      for (const text of [...program.mistakes.map(one => one.text), ...program.unknown]) {
+      const program = read?.program ?? {flows: [], mistakes: [], warnings: [], unknown: []};
+      for (const text of [...program.mistakes, ...program.warnings, ...program.unknown]) {
         shown.push(["Your clients", "?", text, "alarm"]);
       }
       for (const flow of program.flows) {

@@ -170,7 +170,7 @@ const timeline = (() => {
   const percent = value => Math.round(value) + "%";
   const weight = kind => kind === "send" ? Infinity : sum(data.load[kind].map(sum));
   Object.keys(data.load).sort((a, b) => weight(b) - weight(a)).forEach((kind, i) => {
-    const parent = byId(i === 0 ? "charts" : "more-charts");
+    const parent = byId(i === 0 || /^program-(send|receive)/.test(kind) ? "charts" : "more-charts");
     addChart(parent, kind + " per second", [["ok", "blue"], ["refused", "bad"], ["no clear answer", "amber"]],
       brief, () => rates(data.load[kind]), {filled: true});
     addSamples(parent, kind + " latency", [["maximum", "soft"], ["99 %", "orange"], ["median", "blue"]], duration,

@@ -21,6 +21,7 @@ import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.Unavailability.Window;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.settings.NodeNames;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.reports.Headline;
 import org.ordeal.reports.WritesAfterFault;
 import org.ordeal.reports.html.Figures;
@@ -154,10 +155,11 @@ public record EventResult(
     if (round.verdict() == Verdict.FAIL) {
       outcome = EventStatus.FAILED;
       what = Headline.of(round).what(); // The advice has a line for each failure.
+      String own = round.checks().containsKey(ProgramResult.CHECK) ? "; Ordeal's own load" : ";";
       if (round.messages().lost() > 0 && !round.violations().contains("lost")) {
-        what += "; also lost %s of %s".formatted(Figures.count(round.messages().lost()), all);
+        what += own + " also lost %s of %s".formatted(Figures.count(round.messages().lost()), all);
       } else if (missing == 0 && allRead) {
-        what += "; lost none of " + all;
+        what += own + " lost none of " + all;
       }
     } else if (round.messages().lost() > 0) {
       outcome = EventStatus.LOST;
@@ -246,21 +248,12 @@ public record EventResult(
 
   /** Adds what became of the messages of the user's program. */
   EventResult with(ProgramResult program) {
-    EventStatus own =
-        switch (program.verdict()) {
-          case FAIL -> EventStatus.FAILED;
-          case UNKNOWN -> EventStatus.UNPROVEN;
-          case PASS -> program.missing() > 0 ? EventStatus.LOST : outcome;
-        };
-    return own == outcome
-            || own.verdict.and(outcome.verdict) != own.verdict
-            || outcome == EventStatus.NOT_TRIED
-        ? as(
-            outcome,
-            outcome.verdict == Verdict.UNKNOWN ? what : "Ordeal's own load: " + what,
-            advice,
-            remedy)
-        : as(own, "the program (below); Ordeal's own load: " + what, advice, remedy);
+    boolean passed = outcome.verdict == Verdict.PASS;
+    String text = passed ? "Ordeal's own load: " + what : what;
+    String lost = "the program lacks " + Plurals.counted(program.missing(), "message");
+    return passed && program.missing() > 0
+        ? as(EventStatus.LOST, lost + ", as these settings allow; " + text, advice, remedy)
+        : as(outcome, text, advice, remedy);
   }
 
   /** Returns the result with the user's names for brokers. */

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Campaign;
@@ -24,11 +22,9 @@ import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.JobOutcome;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.events.EventResult.EventStatus;
-import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.availability.ClientImpact;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
@@ -42,7 +38,6 @@ import org.ordeal.reports.summary.SummaryRun;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.program.ProgramResult;
 import org.ordeal.verdict.program.ProgramResult.MessageFlow;
 
@@ -77,30 +72,17 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     /** Returns each flow of the program with its lines for each event, and then its mistakes. */
     List<String> programLines() {
       Map<String, List<String>> flows = new TreeMap<>();
-      Map<Object, String> notes = new LinkedHashMap<>();
-      program.forEach(
-          (event, result) -> {
-            for (MessageFlow flow : result.flows()) {
-              List<String> lines =
-                  flows.computeIfAbsent(flow.title(), title -> new ArrayList<>(List.of(title)));
-              IntStream.range(0, flow.lines().size())
-                  .forEach(
-                      i ->
-                          lines.add(
-                              "  %-22s %s"
-                                  .formatted(i == 0 ? event.title() : "", flow.lines().get(i))));
-            }
-            result
-                .mistakes()
-                .forEach(one -> notes.put(List.of(one.kind(), one.subject()), one.text()));
-            result
-                .unknown()
-                .forEach(
-                    why ->
-                        notes.putIfAbsent(why, "unknown (%s): %s".formatted(event.title(), why)));
-          });
-      return Stream.concat(flows.values().stream().flatMap(List::stream), notes.values().stream())
-          .toList();
+      Set<String> notes = new LinkedHashSet<>();
+      for (var round : program.entrySet()) {
+        String event = round.getKey().title();
+        for (MessageFlow flow : round.getValue().flows()) {
+          flows
+              .computeIfAbsent(flow.title(), title -> new ArrayList<>(List.of(title)))
+              .add("  %-22s %s".formatted(event, String.join("; ", flow.lines())));
+        }
+        round.getValue().notes().forEach(note -> notes.add("%s (%s)".formatted(note, event)));
+      }
+      return Stream.concat(flows.values().stream().flatMap(List::stream), notes.stream()).toList();
     }
 
     public SuiteResult {
@@ -205,15 +187,6 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
         program);
   }
 
-  /** Returns the results of a round without those of the user's program. */
-  private static Results ofOwnLoad(JobOutcome outcome) {
-    Judge judge = Judge.of(outcome.run().directory()).withoutProgram();
-    return judge.rounds(CheckBudget.standard()).stream()
-        .filter(round -> round.faults().equals(outcome.results().faults()))
-        .findFirst()
-        .orElseGet(() -> judge.judge(CheckBudget.standard()));
-  }
-
   /** The loss of a group's only disk would erase the messages that a consumer has missed before. */
   private static boolean erasesAll(RunPlan plan) {
     return plan.spec().nodes() == 1
@@ -230,7 +203,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     EventResult result =
         EventResult.of(
             event,
-            program == null ? outcome.results() : ofOwnLoad(outcome),
+            outcome.results(),
             plan.guarantee().keeps(),
             plan.canFailOver(),
             report(outcome.run().directory()));

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.events.EventResult.EventStatus;
@@ -17,7 +19,7 @@ import org.ordeal.reports.summary.SummaryRow;
 import org.ordeal.reports.summary.SummaryRun;
 import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
-import org.ordeal.verdict.program.ProgramResult.MessageFlow;
+import org.ordeal.verdict.program.ProgramResult.Covered;
 
 /**
  * The answer of {@code ordeal test}: the results, and what a fix changes. Immutable.
@@ -72,13 +74,23 @@ public record TestReport(
         "no acknowledged message was lost"
             + (complete ? "" : " in the chosen events; the rest was not tested");
     String all = parts.isEmpty() ? none : String.join("; ", parts);
-    List<MessageFlow> flows =
-        before.program().values().stream().flatMap(one -> one.flows().stream()).toList();
-    all +=
-        !flows.isEmpty() && flows.stream().allMatch(flow -> flow.reader().isEmpty())
-            ? "; no consumer of the program was seen"
-            : "";
+    all += before.program().isEmpty() ? "" : coverage();
     return Character.toUpperCase(all.charAt(0)) + all.substring(1) + ".";
+  }
+
+  /** Says what was checked of the program, and which of the usual troubles it has met. */
+  private String coverage() {
+    var all = before.program().values().stream().flatMap(one -> one.covered().stream()).toList();
+    Map<String, String> parts = new TreeMap<>();
+    for (Covered part : Covered.values()) {
+      String yes = part.compareTo(Covered.REDELIVERY) < 0 ? "Checked in the program" : "It met";
+      String no = part.compareTo(Covered.REDELIVERY) < 0 ? "Not checked" : "Not met";
+      String name = part.label().replace('-', ' ');
+      parts.compute(
+          all.contains(part) ? yes : no,
+          (title, old) -> (old == null ? ". " + title + ": " : old + ", ") + name);
+    }
+    return String.join("", parts.values());
   }
 
   /** Returns what to change, or what the change did and what it cost. */
@@ -86,9 +98,7 @@ public record TestReport(
   public List<String> advice() {
     if (after == null) {
       if (before.events().stream().noneMatch(EventResult::unsafe)
-          || before.program().values().stream()
-              .flatMap(one -> one.mistakes().stream())
-              .anyMatch(one -> one.kind().fails())) {
+          || before.program().values().stream().anyMatch(one -> !one.mistakes().isEmpty())) {
         return List.of();
       }
       return List.of(

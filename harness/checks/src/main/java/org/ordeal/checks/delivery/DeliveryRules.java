@@ -333,7 +333,7 @@ final class DeliveryRules {
 
   /**
    * Filters, pops, resets and a start at the end move an offset without a delivery. A subscription
-   * without topics, as of a user's program, does not tell its filter.
+   * without topics does not tell its filter.
    */
   private boolean mayHaveBeenAhead(QueuedMessage message) {
     return queue(message).vacated >= message.offset

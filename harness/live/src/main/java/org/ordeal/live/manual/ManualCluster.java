@@ -15,11 +15,10 @@ import org.ordeal.live.manual.ClusterState.ReadBack;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.runner.load.Stalls;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.program.ProgramTraffic;
+import org.ordeal.verdict.program.ProgramCheck.FlowScope;
 import org.ordeal.verdict.program.ProgramResult;
-import org.ordeal.verdict.program.ProgramRound.FlowScope;
 import org.ordeal.verdict.program.QueueReading;
 
 /** A cluster for manual tests: watched, and open to faults and messages. Thread-safe. */
@@ -147,7 +146,8 @@ public final class ManualCluster implements LiveView, AutoCloseable {
 
   @Override
   public ProgramResult check(String topic, String group) throws InterruptedException {
-    return check(new FlowScope(topic::equals, group::equals), Stalls.GROUP_TIMEOUT);
+    // A broker keeps a dead member for up to 130 s, and a rebalance follows within 20 s.
+    return check(new FlowScope(topic::equals, group::equals), Duration.ofSeconds(150));
   }
 
   private ProgramResult check(FlowScope scope, Duration timeout) throws InterruptedException {

@@ -33,7 +33,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultValidator;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.verdict.guarantee.Guarantees;
-import org.ordeal.verdict.program.ProgramRound.FaultSpan;
+import org.ordeal.verdict.program.ProgramCheck.FaultSpan;
 
 /** Faults that users inject into a cluster for manual tests, and heal. Thread-safe. */
 final class ManualFaults {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.live.manual.ClusterState.LeaderPeriod;
 import org.ordeal.live.manual.ClusterState.NodeView;
@@ -71,7 +72,8 @@ final class FakeView implements LiveView {
 
   @Override
   public ProgramResult check(String topic, String group) {
-    return new ProgramResult(List.of(), List.of(), List.of("Nothing was sent."), false);
+    return new ProgramResult(
+        List.of(), List.of(), List.of(), List.of("Nothing was sent."), Set.of(), 0, false);
   }
 
   @Override

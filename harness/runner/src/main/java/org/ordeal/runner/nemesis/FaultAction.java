@@ -32,7 +32,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.runner.nemesis.PreconditionWatch.FaultPreconditions;
-import org.ordeal.verdict.program.ProgramRound.FaultSpan;
+import org.ordeal.verdict.program.ProgramCheck.FaultSpan;
 
 /** One fault of a schedule, or one that a user ordered, and its state. Thread-safe. */
 public final class FaultAction {

@@ -16,14 +16,12 @@ import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.process.OutsideClient;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.history.CheckResult;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
-import org.ordeal.runner.load.Stalls;
+import org.ordeal.verdict.program.ProgramCheck;
+import org.ordeal.verdict.program.ProgramCheck.FaultSpan;
+import org.ordeal.verdict.program.ProgramCheck.FlowScope;
 import org.ordeal.verdict.program.ProgramResult;
-import org.ordeal.verdict.program.ProgramRound;
-import org.ordeal.verdict.program.ProgramRound.FaultSpan;
-import org.ordeal.verdict.program.ProgramRound.FlowScope;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent;
 import org.ordeal.verdict.program.WireEvent.TapOpened;
@@ -41,12 +39,6 @@ public final class ProgramTraffic implements Closeable {
 
   private static final String DELAY_LEVELS =
       "1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h";
-
-  /**
-   * A broker keeps a dead connection in its group for 120 s and a scan of 10 s; a rebalance follows
-   * within 20 s.
-   */
-  private static final Duration DEAD_MEMBER = Duration.ofSeconds(150);
 
   /** A reading, and its result if no fault waives anything. */
   public record Settlement(QueueReading reading, ProgramResult result) {}
@@ -107,7 +99,7 @@ public final class ProgramTraffic implements Closeable {
    * Reads the topics until no message that is due by now is missing, or their number stops falling:
    * for 8 s if the consumers have gone past them, and for the timeout if they may come yet.
    *
-   * @param timeout below {@link Stalls#GROUP_TIMEOUT}, a message that may come yet stays undecided
+   * @param timeout up to {@link #SHORT_WAIT}, a message that may come yet stays undecided
    * @param obstacle says in a sentence why the program can do no more
    */
   public Settlement settle(
@@ -121,26 +113,14 @@ public final class ProgramTraffic implements Closeable {
     long cutoff = begun;
     long progressed = begun;
     boolean extended = false;
-    boolean rebalances = false;
     for (long fewest = Long.MAX_VALUE; ; ) {
       long now = cluster.nanos();
-      Duration still =
-          Duration.ofNanos(now - progressed)
-              .minus(rebalances ? DEAD_MEMBER.minus(Stalls.GROUP_TIMEOUT) : Duration.ZERO);
-      QueueReading reading =
-          read(begun, cutoff, scope, still.compareTo(Stalls.GROUP_TIMEOUT) >= 0, obstacle.get());
-      var round =
-          new ProgramRound(
-              WireEvent.read(directory, reading.events()),
-              previous,
-              reading,
-              List.of(),
-              CheckResult::verdict);
+      Duration still = Duration.ofNanos(now - progressed);
+      boolean settled = timeout.compareTo(SHORT_WAIT) > 0 && still.compareTo(timeout) >= 0;
+      QueueReading reading = read(begun, cutoff, scope, settled, obstacle.get());
+      List<WireEvent> events = WireEvent.read(directory, reading.events());
+      var round = new ProgramCheck(events, previous, reading, List.of());
       ProgramResult result = round.result(faults, scope);
-      rebalances =
-          round.awaitsRebalance()
-              && !result.lasts()
-              && timeout.compareTo(Stalls.GROUP_TIMEOUT) >= 0;
       long[] open =
           round.openUntil().stream()
               .mapToLong(due -> due)

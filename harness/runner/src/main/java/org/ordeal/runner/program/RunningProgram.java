@@ -30,7 +30,7 @@ import org.ordeal.runner.clock.RepeatedTask;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.program.ProgramInstance.ProgramContext;
 import org.ordeal.runner.program.ProgramTraffic.Settlement;
-import org.ordeal.verdict.program.ProgramRound.FlowScope;
+import org.ordeal.verdict.program.ProgramCheck.FlowScope;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent.CheckRan;
 import org.ordeal.verdict.program.WireEvent.DemandsMade;

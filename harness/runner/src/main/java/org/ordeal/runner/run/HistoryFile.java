@@ -22,6 +22,8 @@ import org.ordeal.history.typed.History;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.LatencyLog.TimedAttempt;
 import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.verdict.program.QueueReading;
+import org.ordeal.verdict.program.WireHistory;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -64,7 +66,8 @@ public record HistoryFile(
     Histogram before = new Histogram(2);
     try (HistoryWriter writer = HistoryWriter.create(run.file("history.jsonl"));
         LatencyLog latency = new LatencyLog(run.latency(), startMillis)) {
-      HistoryMerge merge = HistoryMerge.open(clients, events.iterator());
+      var others = WireHistory.merged(events, run.file(QueueReading.DIRECTORY));
+      HistoryMerge merge = HistoryMerge.open(clients, others.iterator());
       while (merge.hasNext()) {
         Operation operation = merge.next();
         String host = operation.byNemesis() ? null : operation.node();

@@ -182,6 +182,7 @@ class PlantedAnomaliesTest {
   void shouldPlantEveryAnomalyThatAChecksReports() {
     Set<AnomalyKind> planted = Plants.all().map(Plant::kind).collect(Collectors.toSet());
     assertThat(EnumSet.complementOf(EnumSet.copyOf(OF_NO_WORKLOAD)))
+        .filteredOn(kind -> !kind.isOfProgram()) // see WireVerdictTest and WorkVerdictTest
         .as("each anomaly needs a plant in Plants, or nobody knows that a check finds it")
         .containsExactlyInAnyOrderElementsOf(planted);
   }

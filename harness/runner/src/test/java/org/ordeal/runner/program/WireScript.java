@@ -1,6 +1,7 @@
 package org.ordeal.runner.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
@@ -11,22 +12,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.wire.WireFormat;
-import org.ordeal.history.CheckResult;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
+import org.ordeal.verdict.program.ProgramCheck;
+import org.ordeal.verdict.program.ProgramCheck.FaultSpan;
+import org.ordeal.verdict.program.ProgramCheck.FlowScope;
 import org.ordeal.verdict.program.ProgramResult;
-import org.ordeal.verdict.program.ProgramRound;
-import org.ordeal.verdict.program.ProgramRound.FaultSpan;
-import org.ordeal.verdict.program.ProgramRound.FlowScope;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent;
+import org.ordeal.verdict.program.WireEvent.DemandsMade;
+import org.ordeal.verdict.program.WireEvent.LineEffect;
 import org.ordeal.verdict.program.WireEvent.LineSeen;
+import org.ordeal.verdict.program.WireEvent.OutputSeen;
 import org.ordeal.verdict.program.WireEvent.TapOpened;
 import org.ordeal.verdict.program.WireEvent.WireCopy;
 import org.ordeal.verdict.program.WireEvent.WireSource;
@@ -39,7 +44,11 @@ final class WireScript {
   final List<MessageExt> stored = new ArrayList<>();
   final ByteArrayOutputStream requests = new ByteArrayOutputStream();
   final ByteArrayOutputStream answers = new ByteArrayOutputStream();
-  Function<CheckResult, Verdict> judge = CheckResult::verdict;
+
+  /** Whether a pull is committed at once. */
+  boolean commits;
+
+  List<Anomaly> found = List.of();
   boolean binary;
   boolean settled = true;
   int slice = Integer.MAX_VALUE;
@@ -50,6 +59,8 @@ final class WireScript {
 
   WireScript(boolean endToEnd) {
     events.add(new TapOpened(0, 0, List.of(1_000L, 5_000L, 10_000L), endToEnd));
+    events.add(new DemandsMade(0, false, false, List.of("orders")));
+    commits = !endToEnd;
     link = new WireDecoder(new WireSource(0, "c2", "n0"), "g0", () -> ++nanos, events::add);
   }
 
@@ -164,6 +175,9 @@ final class WireScript {
 
   void pull(long from, MessageExt... messages) throws Exception {
     fetch(RequestCode.PULL_MESSAGE, "orders", from, messages);
+    if (commits) {
+      commit(stored.size());
+    }
   }
 
   void fetch(int code, String topic, long from, MessageExt... messages) throws Exception {
@@ -202,8 +216,27 @@ final class WireScript {
   }
 
   void print(String key) {
+    print(key, null, null);
+  }
+
+  void print(String key, @Nullable String once, @Nullable String sequence) {
     nanos += 2;
-    events.add(new LineSeen(nanos, nanos - 1, "c2", "", LineSeen.digestOf(key), null));
+    events.add(new OutputSeen(nanos, "c2", "done " + key));
+    events.add(
+        new LineSeen(
+            nanos, nanos - 1, "c2", "", LineSeen.digestOf(key), new LineEffect(once, sequence)));
+  }
+
+  void demand(boolean accepts, boolean checks) {
+    events.set(1, new DemandsMade(0, accepts, checks, List.of()));
+  }
+
+  /** Ends a round, and asserts its verdict and each of its anomalies. */
+  ProgramResult expect(Verdict verdict, AnomalyKind... kinds) {
+    ProgramResult result = judge();
+    assertThat(found).as("%s", result).extracting(Anomaly::kind).containsExactly(kinds);
+    assertThat(result.with(found).verdict()).as("%s", result).isEqualTo(verdict);
+    return result;
   }
 
   /** Ends a round, in which no fault waives anything. */
@@ -213,7 +246,8 @@ final class WireScript {
     nanos += 2;
     QueueReading reading =
         new QueueReading(nanos - 1, nanos - 1, nanos, events.size(), settled, copies, List.of());
-    ProgramRound round = new ProgramRound(events, previous, reading, List.of(), judge);
+    ProgramCheck round = new ProgramCheck(events, previous, reading, List.of());
+    found = round.found();
     previous = reading;
     return round.result(List.of(faults), FlowScope.ALL);
   }

@@ -2,6 +2,11 @@ package org.ordeal.runner.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ordeal.history.AnomalyKind.LOST;
+import static org.ordeal.history.AnomalyKind.NEVER_DELIVERED;
+import static org.ordeal.history.AnomalyKind.SKIPPED;
+import static org.ordeal.history.AnomalyKind.UNCONSUMED;
+import static org.ordeal.history.AnomalyKind.UNPROCESSED;
 import static org.ordeal.history.Verdict.FAIL;
 import static org.ordeal.history.Verdict.PASS;
 import static org.ordeal.history.Verdict.UNKNOWN;
@@ -21,12 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.ProgramSpec;
-import org.ordeal.verdict.program.Mistake;
-import org.ordeal.verdict.program.Mistake.NamedMistake;
-import org.ordeal.verdict.program.ProgramResult;
-import org.ordeal.verdict.program.ProgramRound.FaultSpan;
+import org.ordeal.verdict.program.ProgramCheck.FaultSpan;
 import org.ordeal.verdict.program.WireEvent;
 import org.ordeal.verdict.program.WireEvent.ClientSeen;
 import org.ordeal.verdict.program.WireEvent.SameNameServer;
@@ -36,11 +39,8 @@ import org.ordeal.verdict.program.WireEvent.WireSource;
 class WireVerdictTest {
   private WireScript wire = new WireScript(false);
 
-  private void expect(Verdict verdict, String text, Mistake... mistakes) {
-    ProgramResult result = wire.judge();
-    assertThat(String.join("\n", result.lines())).contains(text);
-    assertThat(result.verdict()).as("%s", result).isEqualTo(verdict);
-    assertThat(result.mistakes()).extracting(NamedMistake::kind).containsExactly(mistakes);
+  private void expect(Verdict verdict, String text, AnomalyKind... kinds) {
+    assertThat(String.join("\n", wire.expect(verdict, kinds).lines())).contains(text);
   }
 
   @ParameterizedTest
@@ -51,7 +51,7 @@ class WireVerdictTest {
     wire.slice = slice;
     wire.join();
     wire.pull(0, wire.send("a"), wire.send("b"));
-    expect(PASS, "orders -> group shop (Java client): none of 2 acknowledged messages lost.");
+    expect(PASS, "orders -> group shop: none of 2 acknowledged messages lost");
     try (WireLog log = new WireLog(directory)) {
       wire.events.forEach(log::add);
       assertThat(WireEvent.read(directory, log.flush())).isEqualTo(wire.events);
@@ -67,13 +67,11 @@ class WireVerdictTest {
     wire.stored.removeLast();
     wire.send("c");
     wire.pull(2, wire.send("d"));
-    expect(
-        FAIL,
-        "1 of 4 acknowledged messages lost, such as b (message 2); shop skipped 1 stored message.");
+    expect(FAIL, "1 of 4", LOST, SKIPPED);
     wire.pull(3, wire.send("e"));
-    expect(PASS, "none of 1 acknowledged messages lost.");
+    expect(PASS, "none of 1 acknowledged messages lost");
     wire.stored.removeFirst();
-    expect(FAIL, "such as a");
+    expect(FAIL, "1 of 1", LOST);
   }
 
   @Test
@@ -84,23 +82,26 @@ class WireVerdictTest {
     expect(PASS, "none of 4");
     wire.stored.removeFirst();
     wire.stored.removeLast();
-    expect(FAIL, "2 of ");
+    expect(FAIL, "2 of ", LOST, LOST);
   }
 
   @Test
   void shouldCountARepeatedSendAsOneMessageThatCameTwice() throws Exception {
     wire.join();
     wire.pull(0, wire.send(ResponseCode.FLUSH_SLAVE_TIMEOUT, wire.store("a")), wire.send("a"));
-    expect(PASS, "none of 1 acknowledged messages lost; 1 delivered twice");
+    expect(PASS, "none of 1 acknowledged messages lost; 0 not committed, 1 delivered twice");
   }
 
   @Test
   void shouldWarnOfSendsWithoutAGuarantee() {
     wire.stored.remove(wire.send(-1, wire.store("a")));
-    expect(UNKNOWN, "1 of 1 are not stored", Mistake.ONE_WAY);
+    wire.pass(3);
+    expect(UNKNOWN, "(1 not stored) were one-way");
     wire.send("b");
     wire.send(ResponseCode.SLAVE_NOT_AVAILABLE, wire.store("c"));
-    expect(PASS, "none of 1", Mistake.ONE_WAY, Mistake.WEAK_ANSWER);
+    wire.stored.remove(wire.send(ResponseCode.SYSTEM_ERROR, wire.store("d")));
+    wire.pass(3);
+    assertThat(wire.expect(PASS).warnings()).hasSize(2).allMatch(one -> one.contains("at least 1"));
   }
 
   @Test
@@ -109,11 +110,11 @@ class WireVerdictTest {
     wire.stored.remove(wire.send("a", "DELAY", "2"));
     wire.stored.remove(wire.send("b", "TRAN_MSG", "true"));
     wire.stored.remove(wire.send("c", "TRAN_MSG", "true"));
-    expect(UNKNOWN, "3 messages is still open");
+    expect(UNKNOWN, "3 messages outlasts");
     wire.ask(RequestCode.END_TRANSACTION, "", "msgId", "id-b", "commitOrRollback", 8);
     wire.ask(RequestCode.END_TRANSACTION, "", "msgId", "id-c", "commitOrRollback", 12);
     wire.pass(6);
-    expect(FAIL, "2 of 2 acknowledged messages lost");
+    expect(FAIL, "2 of 2 acknowledged messages lost", LOST, LOST);
   }
 
   @ParameterizedTest
@@ -122,16 +123,16 @@ class WireVerdictTest {
     wire.join("one", "CLUSTERING", filter);
     wire.send("a", "TAGS", "other");
     wire.pull(0, wire.send("b", "TAGS", "paid"));
-    expect(PASS, "lost.");
+    expect(PASS, "lost");
     wire.send("c", "TAGS", "paid");
-    expect(FAIL, "skipped 1 stored message, such as c");
+    expect(FAIL, "never got c", UNCONSUMED);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "0, true, PASS, lost.",
-    "0, false, FAIL, skipped 1",
-    "-1, false, PASS, 1 went to the dead-letter queue"
+    "0, true, PASS, lost",
+    "0, false, FAIL, 1 not committed",
+    "-1, false, PASS, 1 dead letter"
   })
   void shouldOweAMessageThatWasSentBack(int level, boolean comes, Verdict verdict, String text)
       throws Exception {
@@ -151,8 +152,20 @@ class WireVerdictTest {
     if (comes) {
       failed.setReconsumeTimes(1);
       wire.fetch(RequestCode.PULL_MESSAGE, "%RETRY%shop", 0, failed);
+      wire.ask(
+          RequestCode.UPDATE_CONSUMER_OFFSET,
+          "",
+          "consumerGroup",
+          "shop",
+          "topic",
+          "%RETRY%shop",
+          "commitOffset",
+          1);
     }
-    expect(verdict, text);
+    expect(
+        verdict,
+        text,
+        Stream.of(NEVER_DELIVERED).filter(_ -> verdict == FAIL).toArray(AnomalyKind[]::new));
   }
 
   @Test
@@ -163,9 +176,9 @@ class WireVerdictTest {
     wire.ask(
         RequestCode.BATCH_ACK_MESSAGE,
         "{\"acks\": [{\"c\": \"shop\", \"t\": \"orders\", \"r\": \"0\", \"b\": \"Ag==\"}]}");
-    expect(UNKNOWN, "1 message is still open");
+    expect(UNKNOWN, "1 message outlasts");
     wire.pass(6);
-    expect(FAIL, "skipped 1 stored message, such as c");
+    expect(FAIL, "1 not committed", NEVER_DELIVERED);
   }
 
   @Test
@@ -176,11 +189,11 @@ class WireVerdictTest {
     wire.print("id-a");
     wire.print("body of b");
     wire.commit(2);
-    expect(PASS, "lost.");
+    expect(PASS, "lost");
     wire.pull(2, wire.send("c"), wire.send("c"));
     wire.commit(4);
     wire.print("c");
-    expect(FAIL, "shop did not process 1 stored message", Mistake.NEVER_PROCESSED);
+    expect(FAIL, "1 not processed", UNPROCESSED);
   }
 
   @ParameterizedTest
@@ -192,21 +205,21 @@ class WireVerdictTest {
     wire.commit(1);
     wire.print(matches ? "a" : "a,");
     if (matches) {
-      expect(PASS, "lost.", Mistake.EARLY_COMMIT);
+      expect(PASS, "commits most messages before");
     } else {
-      expect(UNKNOWN, "No line that --processed matches");
+      expect(UNKNOWN, "no line that --processed matches");
     }
   }
 
   @ParameterizedTest
   @CsvSource({
     "two, *, true,",
-    "two, paid, true, DIFFERENT_SUBSCRIPTIONS",
-    "one, *, true, SAME_CLIENT_ID",
+    "two, paid, true, CONFLICTING_MEMBERS",
+    "one, *, true, CONFLICTING_MEMBERS",
     "one, paid, false,"
   })
   void shouldCompareMembersThatRunAtOnce(
-      String id, String filter, boolean atOnce, @Nullable Mistake mistake) throws Exception {
+      String id, String filter, boolean atOnce, @Nullable AnomalyKind mistake) throws Exception {
     WireDecoder first = wire.link;
     wire.join();
     wire.connect("c3");
@@ -217,8 +230,8 @@ class WireVerdictTest {
     wire.pull(1);
     expect(
         mistake == null ? PASS : FAIL,
-        "2 instances",
-        Stream.ofNullable(mistake).toArray(Mistake[]::new));
+        "shop",
+        Stream.ofNullable(mistake).toArray(AnomalyKind[]::new));
   }
 
   @Test
@@ -226,20 +239,23 @@ class WireVerdictTest {
     wire.join();
     wire.send("a");
     wire.settled = false;
-    expect(UNKNOWN, "as far as is known");
+    expect(UNKNOWN, "may be done yet");
     wire.send("b");
     wire.settled = true;
-    expect(FAIL, "orders-g0-0", Mistake.UNCONSUMED_QUEUE);
+    expect(FAIL, "orders-g0-0", UNCONSUMED);
   }
 
   @Test
   void shouldJudgeEachBroadcastMember() throws Exception {
+    wire = new WireScript(true);
     wire.join("one", "BROADCASTING", "*");
     wire.pull(0, wire.send("a"), wire.send("b"));
+    wire.print("a");
+    wire.print("b");
     wire.connect("c3");
     wire.join("one", "BroadCasting", "*");
     wire.pull(1, wire.stored.getLast());
-    expect(FAIL, "shop on c3 skipped 1", Mistake.STARTS_AT_END);
+    expect(FAIL, "shop on c3 never got a", UNCONSUMED);
   }
 
   @ParameterizedTest
@@ -251,7 +267,7 @@ class WireVerdictTest {
     if (resumes) {
       wire.send("b");
     }
-    assertThat(wire.judge(fault).verdict()).isEqualTo(verdict);
+    assertThat(wire.judge(fault).with(wire.found).verdict()).isEqualTo(verdict);
   }
 
   @ParameterizedTest
@@ -270,7 +286,7 @@ class WireVerdictTest {
   void shouldNoticeSendsPastTheLinks() {
     wire.send("a");
     wire.store("b");
-    expect(UNKNOWN, "The topic orders was not checked");
+    expect(UNKNOWN, "The topic orders has messages");
   }
 
   @Test
@@ -286,12 +302,12 @@ class WireVerdictTest {
 
   @Test
   void shouldNotPassAConsumerThatStopsAfterAPermittedLoss() throws Exception {
-    wire.judge = _ -> PASS;
+
     wire.join();
     wire.pull(0, wire.send("a"));
     wire.stored.clear();
     wire.send("b");
-    expect(UNKNOWN, "was not seen to consume every queue");
+    expect(FAIL, "unknown: orders: shop was not seen to consume every queue", LOST, SKIPPED);
   }
 
   @Test
@@ -308,14 +324,15 @@ class WireVerdictTest {
         "offset",
         failed.getCommitLogOffset());
     wire.write(ResponseCode.SYSTEM_ERROR, 1, new byte[0]);
-    expect(UNKNOWN, "No broker took back");
+    expect(UNKNOWN, "no broker took back");
   }
 
   @Test
   void shouldNotPassAConsumerOfAnotherTopic() throws Exception {
     wire.fetch(RequestCode.POP_MESSAGE, "order", 0);
     wire.send("a");
-    expect(UNKNOWN, "sends to [orders], and subscribes to [order]");
+    wire.demand(false, false);
+    expect(UNKNOWN, "Nobody reads orders");
   }
 
   @Test
@@ -350,7 +367,7 @@ class WireVerdictTest {
     wire.connect("c2");
     wire.pull(1, wire.stored.getLast());
     wire.print("a");
-    expect(PASS, "none of 2 acknowledged messages lost.");
+    expect(PASS, "none of 2 acknowledged messages lost");
   }
 
   @Test
@@ -362,7 +379,7 @@ class WireVerdictTest {
     wire.join("two", "CLUSTERING", "paid");
     wire.send("a");
     wire.pull(0, wire.send("b", "TAGS", "paid"));
-    expect(PASS, "lost.");
+    expect(PASS, "lost");
   }
 
   @Test
@@ -380,9 +397,9 @@ class WireVerdictTest {
   void shouldWarnOfOneNameServerOnlyIfTheClientWouldHaveMovedOn() {
     wire.send("a");
     wire.events.add(new SameNameServer(wire.nanos));
-    expect(PASS, "NAMESRV_ADDR", Mistake.SINGLE_NAME_SERVER);
+    expect(PASS, "NAMESRV_ADDR");
     wire.send("b");
     wire.events.add(1, new ClientSeen(0, new WireSource(9, "c2", "ns0"), "Cpp"));
-    expect(PASS, "lost.");
+    assertThat(wire.expect(PASS).warnings()).isEmpty();
   }
 }

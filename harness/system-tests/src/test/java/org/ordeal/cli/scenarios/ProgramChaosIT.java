@@ -9,7 +9,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +37,8 @@ import org.ordeal.history.typed.History;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.program.ProgramTraffic;
-import org.ordeal.verdict.program.ProgramRound;
-import org.ordeal.verdict.program.ProgramRound.FlowScope;
+import org.ordeal.verdict.program.ProgramCheck;
+import org.ordeal.verdict.program.ProgramCheck.FlowScope;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent;
 import org.ordeal.workloads.MarkedSends;
@@ -216,19 +215,9 @@ class ProgramChaosIT {
       QueueReading start = QueueReading.startingAt(0);
       QueueReading end =
           traffic.settle(start, List.of(), FlowScope.ALL, Duration.ZERO, Optional::empty).reading();
-      List<String> byWire = new ArrayList<>();
-      new ProgramRound(
-              WireEvent.read(scratch, end.events()),
-              start,
-              end,
-              List.of(),
-              check -> {
-                byWire.addAll(lost(check));
-                return check.verdict();
-              })
-          .result(List.of(), FlowScope.ALL);
+      var byWire = new ProgramCheck(WireEvent.read(scratch, end.events()), start, end, List.of());
 
-      assertThat(byWire)
+      assertThat(lost(byWire.result(List.of(), FlowScope.ALL).with(byWire.found())))
           .hasSizeBetween(100, 200)
           .containsExactlyInAnyOrderElementsOf(lost(byClient));
     }

@@ -92,11 +92,15 @@ public final class Causes {
     return List.of(new Failure(message, Map.of(), unrecovered, null, null, null, null, evidence));
   }
 
-  /** Returns a failure without anomalies, for which some faults answer together. */
-  public static Failure ofFaults(String message, List<FaultRecord> faults) {
+  /** Returns the failure of some anomalies of one kind, for which the faults of a round answer. */
+  public static Failure ofRound(List<Anomaly> alike, List<FaultRecord> faults) {
+    Anomaly first = alike.getFirst().explainedBy(null);
     var starts = faults.stream().filter(FaultRecord::acted).map(FaultRecord::startNanos).toList();
-    var evidence = new FailureEvidence(starts, List.of(), null, List.of(), null);
-    return new Failure(message, Map.of(), List.of(), null, null, null, null, evidence);
+    var evidence = new FailureEvidence(starts, List.of(), first, List.of(), null);
+    String message =
+        "%s (%s: %d in all.)".formatted(first.summary(), first.kind().id(), alike.size());
+    var counts = Map.of(first.kind(), (long) alike.size());
+    return new Failure(message, counts, List.of(), null, null, null, null, evidence);
   }
 
   /** Returns a failure for each cause; empty where nothing failed. */

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.ordeal.verdict.program.Mistake.NamedMistake;
 import org.ordeal.verdict.program.WireEvent.FetchSeen;
 import org.ordeal.verdict.program.WireEvent.MemberSeen;
 import org.ordeal.verdict.program.WireEvent.WireSource;
@@ -38,7 +37,9 @@ final class GroupMembers {
   /** The broadcast groups of which two members have one id on one client node. */
   final Set<String> indistinct = new HashSet<>();
 
-  final List<NamedMistake> mistakes = new ArrayList<>();
+  /** By group: how its members conflict, and the remedy. */
+  final Map<String, String> conflicts = new LinkedHashMap<>();
+
   private final Map<List<?>, Presence> present = new LinkedHashMap<>();
   private final Map<List<?>, Long> lastFetchNanos = new HashMap<>();
   private final Set<String> broadcast = new HashSet<>();
@@ -128,7 +129,8 @@ final class GroupMembers {
     boolean sameId = one.clientId().equals(other.clientId());
     if (!sameFilters
         && (named || (sameId && one.filters().keySet().equals(other.filters().keySet())))) {
-      mistakes.add(Mistake.DIFFERENT_SUBSCRIPTIONS.of(one.group(), one.filters(), other.filters()));
+      String both = one.filters() + " and " + other.filters();
+      conflicts.put(one.group(), "subscribe to " + both + ". Give each a group of its own.");
     }
     // Broadcast members on one machine have one id by default, and share no queues.
     if (named
@@ -138,7 +140,7 @@ final class GroupMembers {
       if (one.broadcast()) {
         indistinct.add(one.group());
       } else {
-        mistakes.add(Mistake.SAME_CLIENT_ID.of(one.group(), one.clientId()));
+        conflicts.put(one.group(), "share the id " + one.clientId() + ". Set no instance name.");
       }
     }
     if (named && sameNode && !sameId) {

@@ -2,6 +2,7 @@ package org.ordeal.verdict.program;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.ordeal.model.store.Documents;
 import org.ordeal.verdict.program.WireEvent.WireCopy;
 
 /**
@@ -28,6 +29,11 @@ public record QueueReading(
   /** Returns a reading after which no message from before a time is judged. */
   public static QueueReading startingAt(long nanos) {
     return new QueueReading(nanos, nanos, nanos, 0, true, List.of(), List.of());
+  }
+
+  /** Reads the file of a round; round -1 is the start of the cluster. */
+  static QueueReading read(Path directory, int round) {
+    return round < 0 ? startingAt(0) : Documents.read(file(directory, round), QueueReading.class);
   }
 
   /** Returns the file of a round, counted from 0, in the program's directory. */

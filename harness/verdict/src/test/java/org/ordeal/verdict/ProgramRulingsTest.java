@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,8 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.program.ProgramResult;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent;
+import org.ordeal.verdict.program.WireEvent.DemandsMade;
+import org.ordeal.verdict.program.WireEvent.SameNameServer;
 import org.ordeal.verdict.program.WireEvent.SendMode;
 import org.ordeal.verdict.program.WireEvent.SendSeen;
 import org.ordeal.verdict.program.WireEvent.SendStored;
@@ -35,7 +38,7 @@ import org.ordeal.verdict.program.WireEvent.WireMessage;
 import org.ordeal.verdict.program.WireEvent.WireSource;
 
 /** A program beside a stored run, whose settings permit a loss to its power loss. */
-class ProgramRoundsTest {
+class ProgramRulingsTest {
   @ParameterizedTest
   @CsvSource({"0, DOCUMENTED, PASS", "0, KEEPS, FAIL", "1, DOCUMENTED, FAIL", "-1, KEEPS, PASS"})
   void shouldWaiveOnlyWhatTheFaultMayTake(
@@ -48,6 +51,7 @@ class ProgramRoundsTest {
     List<Long> times = List.of(evidence.faults().getFirst().startNanos() - 100_000_000, end);
     WireSource source = new WireSource(1, "c2", "n0");
     List<WireEvent> events = new ArrayList<>(List.of(new TapOpened(0, 0, List.of(), false)));
+    events.add(new DemandsMade(0, false, false, List.of("orders")));
     List<WireCopy> copies = new ArrayList<>();
     for (int i = 0; i < times.size(); i++) {
       WireMessage message = new WireMessage("orders", "id" + i, 0, "", "", 0);
@@ -64,7 +68,7 @@ class ProgramRoundsTest {
     copy.write(run.info().with(spec, run.info().criteria()));
     copy.write(evidence);
     Judge judge = Judge.of(copy, HistoryChecks.byName(), history);
-    assertThat(ProgramResult.in(judge.judge(CheckBudget.standard())).orElseThrow().verdict())
+    assertThat(ofProgram(judge.judge(CheckBudget.standard())))
         .as("without a reading")
         .isEqualTo(Verdict.UNKNOWN);
 
@@ -73,8 +77,17 @@ class ProgramRoundsTest {
         new QueueReading(end + 2, end + 2, end + 3, events.size(), true, copies, List.of()));
     Results all = judge.judge(CheckBudget.standard());
     Verdict own = required == Requirement.KEEPS ? Verdict.FAIL : Verdict.PASS;
-    assertThat(ProgramResult.in(all).orElseThrow().verdict()).as(all.reason()).isEqualTo(verdict);
+    assertThat(ofProgram(all)).as(all.reason()).isEqualTo(verdict);
     assertThat(all.verdict()).isEqualTo(verdict.and(own));
-    assertThat(judge.withoutProgram().judge(CheckBudget.standard()).verdict()).isEqualTo(own);
+
+    events.set(1, new SameNameServer(0));
+    Files.write(directory.resolve(WireEvent.FILE), events.stream().map(Documents::text).toList());
+    assertThat(ofProgram(judge.judge(CheckBudget.standard())))
+        .as("in the old format")
+        .isEqualTo(Verdict.UNKNOWN);
+  }
+
+  private static Verdict ofProgram(Results all) {
+    return Objects.requireNonNull(all.checks().get(ProgramResult.CHECK)).verdict();
   }
 }

@@ -1,0 +1,193 @@
+package org.ordeal.verdict.program;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toCollection;
+import static org.ordeal.history.AnomalyKind.CHECK_FAILED;
+import static org.ordeal.history.AnomalyKind.DROPPED;
+import static org.ordeal.history.AnomalyKind.REPEATED_EFFECT;
+import static org.ordeal.history.AnomalyKind.UNACCEPTED;
+import static org.ordeal.verdict.program.ProgramCheck.EXPOSED_NANOS;
+import static org.ordeal.verdict.program.WireMessages.NEVER;
+import static org.ordeal.verdict.program.WireMessages.SECOND;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ordeal.history.text.Plurals;
+import org.ordeal.verdict.program.ProgramResult.Covered;
+import org.ordeal.verdict.program.WireEvent.AcceptSeen;
+import org.ordeal.verdict.program.WireEvent.CheckRan;
+import org.ordeal.verdict.program.WireEvent.InstanceEnded;
+import org.ordeal.verdict.program.WireEvent.LineEffect;
+import org.ordeal.verdict.program.WireEvent.LineSeen;
+import org.ordeal.verdict.program.WireEvent.SendMode;
+import org.ordeal.verdict.program.WireEvent.TransactionChecked;
+import org.ordeal.verdict.program.WireMessages.ProgramMessage;
+
+/**
+ * Checks what the user demands beyond deliveries: accepted keys, unique effects, and the user's own
+ * check. For one use, by one thread.
+ */
+record WorkRules(ProgramCheck round, WireMessages messages) {
+
+  /** Reports to the round after its readers have, and returns what the round has covered. */
+  Set<Covered> check() {
+    if (messages.demands.accepts()) {
+      checkAccepted();
+    }
+    checkEffects();
+    if (messages.demands.checks()) {
+      checkCommand();
+    }
+    return Stream.of(Covered.values()).filter(this::covers).collect(toCollection(TreeSet::new));
+  }
+
+  private boolean covers(Covered part) {
+    var effects = round.recent(LineSeen.class).flatMap(one -> Stream.ofNullable(one.effect()));
+    var all = messages.all.stream();
+    return switch (part) {
+      case CONSUMPTION -> all.anyMatch(ProgramMessage::isFinished);
+      case PROCESSING -> !messages.work.isEmpty();
+      case ACCEPTED_KEYS -> messages.demands.accepts();
+      case UNIQUE_EFFECTS -> effects.anyMatch(one -> one.once() != null);
+      case ORDER -> effects.anyMatch(one -> one.sequence() != null);
+      case YOUR_CHECK -> messages.demands.checks();
+      case REDELIVERY ->
+          all.anyMatch(one -> one.deliveries.keySet().stream().anyMatch(one::isRepeated));
+      case FAILED_SEND -> all.anyMatch(one -> round.isInRound(one.failedNanos));
+      case TRANSACTION_CHECK -> round.recent(TransactionChecked.class).findAny().isPresent();
+    };
+  }
+
+  private void checkAccepted() {
+    var lines = messages.events(AcceptSeen.class).filter(one -> round.mustEnd(one.nanos()));
+    List<String> keys = lines.map(AcceptSeen::key).distinct().toList();
+    var accepted = messages.all.stream().filter(one -> one.accepted != null);
+    var topics = accepted.collect(groupingBy(one -> one.wire.topic()));
+    if (keys.isEmpty() || topics.isEmpty()) {
+      round.gap("No line that --accepted matches names the key, the id or the body of a message.");
+    } else {
+      keys.forEach(this::requireProcessed);
+      topics.forEach(this::requireAccepted);
+    }
+  }
+
+  /** A key must be processed, and reach each topic to which the program has tried to send it. */
+  private void requireProcessed(String key) {
+    List<ProgramMessage> all = messages.named(key);
+    Predicate<ProgramMessage> lost = one -> one.acknowledged() && round.gone.containsKey(one);
+    if (all.stream().anyMatch(lost.or(round.reported::contains))) {
+      return;
+    }
+    var topics = all.stream().collect(groupingBy(one -> one.wire.topic()));
+    boolean done = all.stream().anyMatch(this::isDone);
+    Predicate<ProgramMessage> arrived = one -> round.stored.containsKey(one) && !one.isDead();
+    topics.values().removeIf(same -> done && same.stream().anyMatch(arrived.or(this::isDone)));
+    if ((!done || !topics.isEmpty()) && round.isOverdue(true)) {
+      var last = topics.values().stream().map(List::getLast).findFirst();
+      String why = last.map(this::fate).orElse("no send of it reached a broker");
+      String topic = last.map(one -> one.wire.topic()).orElse(null);
+      round.report(DROPPED, key, topic, "%s was accepted, but %s.".formatted(key, why));
+    }
+  }
+
+  private boolean isDone(ProgramMessage one) {
+    return one.isFinished()
+        || (round.stored.containsKey(one) && messages.demands.unread().contains(one.wire.topic()));
+  }
+
+  private String fate(ProgramMessage one) {
+    if (round.stored.containsKey(one)) {
+      return one.isDead() ? "it became a dead letter" : "no consumer processed it";
+    }
+    return one.withdrawn ? "its message was rolled back" : "its failed send was not repeated";
+  }
+
+  /** Checks a topic that has accepted messages. The first message of a key stands for all. */
+  private void requireAccepted(String topic, List<ProgramMessage> accepted) {
+    long[] lags = accepted.stream().flatMapToLong(ProgramMessage::lagOfLine).sorted().toArray();
+    long doubted = 0;
+    for (ProgramMessage one : messages.all) {
+      if (one.accepted != null || !one.wire.topic().equals(topic) || !isNewWork(one)) {
+        continue;
+      }
+      boolean half = one.send.mode() == SendMode.TRANSACTION;
+      if (!isInDoubt(one, half, lags.length == 0 ? 0 : lags[lags.length / 2])) {
+        round.missing++; // Its line may be on its way.
+        round.report(UNACCEPTED, one.key(), topic, one.key() + " was processed, not accepted.");
+      } else if (half && lags.length > 0) {
+        round.gap(topic + ": a kill may have cut off --accepted. Print it in the checker too.");
+      } else {
+        doubted++;
+      }
+    }
+    if (doubted > 0) {
+      String some = Plurals.counted(doubted, "key") + " processed and not accepted";
+      round.warnings.add(topic + ": " + some + ", at a failed send or a restart. Use --check.");
+    }
+  }
+
+  private boolean isNewWork(ProgramMessage one) {
+    var same = messages.named(one.key()).stream().filter(this::isDone);
+    return round.isInRound(one.dueNanos) && same.limit(1).anyMatch(one::equals);
+  }
+
+  /**
+   * Returns whether a sound program may lack the line of a message. No program knows the outcome of
+   * a plain send without an answer. None can commit and print at once, so a kill may come between
+   * the two; an outbox then sends the message among the first after the restart. That is ruled out
+   * if the sender died before its line was due, by the usual lag.
+   */
+  private boolean isInDoubt(ProgramMessage one, boolean half, long lagNanos) {
+    long sent = one.send.nanos();
+    long started = 0;
+    for (InstanceEnded end : messages.events(InstanceEnded.class).toList()) {
+      if (Math.abs(end.nanos() - sent) < EXPOSED_NANOS) {
+        boolean own = end.client().equals(one.send.source().client());
+        return !own || lagNanos <= 0 || end.nanos() >= one.answeredNanos() + lagNanos;
+      }
+      started = end.nanos() < sent ? end.nanos() + SECOND / 10 : started;
+    }
+    long since = started;
+    var same = messages.all.stream().filter(other -> other.producer().equals(one.producer()));
+    var later = same.filter(other -> other.accepted != null && other.acceptedNanos() > since);
+    boolean backlog = later.noneMatch(other -> other.send.nanos() < sent - EXPOSED_NANOS);
+    return !half && (one.failedNanos != NEVER || backlog);
+  }
+
+  private void checkEffects() {
+    Map<List<?>, Integer> counts = new HashMap<>();
+    for (LineSeen line : messages.events(LineSeen.class).toList()) {
+      if (line.effect() instanceof LineEffect(String once, _) && once != null) {
+        int count = counts.merge(List.of(line.group(), once, line.digest()), 1, Integer::sum);
+        // Two keys may have one digest.
+        var same = messages.named(line.digest());
+        long keys = same.stream().map(one -> one.wire.keys()).distinct().count();
+        if (keys > 0 && count == keys + 1 && line.nanos() > round.previous.endNanos()) {
+          String key = same.getFirst().key();
+          String what = "The effect '%s' happened twice for %s.".formatted(once, key);
+          round.report(REPEATED_EFFECT, key, same.getFirst().wire.topic(), what);
+        }
+      }
+    }
+  }
+
+  /** A shell gives 126 and 127 for a command that it cannot start. */
+  private void checkCommand() {
+    var own = round.recent(CheckRan.class).filter(one -> one.nanos() > round.reading.begunNanos());
+    CheckRan ran = own.reduce(new CheckRan(0, -1, ""), (_, later) -> later);
+    String what = "--check ended with %d. %s".formatted(ran.exitCode(), ran.output()).strip();
+    if (List.of(-1, 126, 127).contains(ran.exitCode())) {
+      round.gap(("--check gave no answer. " + ran.output()).strip());
+    } else if (ran.exitCode() != 0 && (!round.gone.isEmpty() || !round.openUntil.isEmpty())) {
+      round.gap("Messages are lost or still held back, which may be why " + what);
+    } else if (ran.exitCode() != 0) {
+      round.lasts = true; // The database stays wrong.
+      round.report(CHECK_FAILED, null, null, what);
+    }
+  }
+}
