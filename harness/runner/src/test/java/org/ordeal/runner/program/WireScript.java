@@ -55,7 +55,7 @@ final class WireScript {
   long nanos = 1;
   WireDecoder link;
   private int number;
-  private QueueReading previous = QueueReading.startingAt(0);
+  QueueReading previous = QueueReading.startingAt(0);
 
   WireScript(boolean endToEnd) {
     events.add(new TapOpened(0, 0, List.of(1_000L, 5_000L, 10_000L), endToEnd));

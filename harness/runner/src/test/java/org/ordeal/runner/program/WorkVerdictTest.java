@@ -5,6 +5,7 @@ import static org.ordeal.history.AnomalyKind.DROPPED;
 import static org.ordeal.history.AnomalyKind.LOST;
 import static org.ordeal.history.AnomalyKind.OUT_OF_ORDER;
 import static org.ordeal.history.AnomalyKind.REPEATED_EFFECT;
+import static org.ordeal.history.AnomalyKind.SKIPPED;
 import static org.ordeal.history.AnomalyKind.UNACCEPTED;
 import static org.ordeal.history.AnomalyKind.UNFINISHED;
 import static org.ordeal.history.AnomalyKind.UNPROCESSED;
@@ -12,6 +13,7 @@ import static org.ordeal.history.Verdict.FAIL;
 import static org.ordeal.history.Verdict.PASS;
 import static org.ordeal.history.Verdict.UNKNOWN;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +26,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Operation;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
+import org.ordeal.model.run.ProgramSpec;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.ReportWriter;
+import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.program.ProgramResult;
 import org.ordeal.verdict.program.ProgramResult.Covered;
+import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent.AcceptSeen;
 import org.ordeal.verdict.program.WireEvent.CheckRan;
 import org.ordeal.verdict.program.WireEvent.InstanceEnded;
@@ -219,6 +230,52 @@ class WorkVerdictTest {
     wire.demand(true, true);
     wire.events.add(new CheckRan(wire.nanos + afterNanos, exitCode, ""));
     assertThat(wire.judge().with(wire.found).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldOweAHalfMessageThatIsSentAgainAfterItsRollback() {
+    MessageExt half = wire.send(ResponseCode.SYSTEM_ERROR, wire.store("a", "TRAN_MSG", "true"));
+    decide("a", false);
+    wire.stored.remove(wire.send(0, half));
+    decide("a", true);
+    wire.expect(FAIL, LOST);
+  }
+
+  /** The program runs beside a stored run, whose settings permit a loss to its power loss. */
+  @Test
+  void shouldWaiveALossWithItsSkipAndReportTheProgramsOwnMiss(@TempDir Path root) throws Exception {
+    RunDirectory stored = new RunDirectory(Path.of("../verdict/src/test/runs/waived-power-loss"));
+    RunEvidence evidence = stored.evidence().orElseThrow();
+    wire.demand(false, false);
+    wire.nanos = evidence.faults().getFirst().startNanos() - 100_000_000;
+    process(wire.send("lost"));
+    wire.stored.removeLast();
+    wire.pass(300);
+    wire.send("skipped");
+    wire.pull(2, wire.send("swallowed"));
+    wire.events.add(new OutputSeen(++wire.nanos, "c2", "<oops> swallowed"));
+    process(wire.send("last"));
+    wire.expect(FAIL, LOST, SKIPPED, UNPROCESSED);
+    RunDirectory run = new RunDirectory(root);
+    Path directory = run.file(QueueReading.DIRECTORY);
+    try (WireLog log = new WireLog(directory)) {
+      wire.events.forEach(log::add);
+    }
+    Documents.write(QueueReading.file(directory, 0), wire.previous);
+    var spec = stored.info().spec().withProgram(ProgramSpec.of(List.of("shop")));
+    run.write(stored.info().with(spec, stored.info().criteria()));
+    run.write(evidence);
+    Files.copy(stored.history(), root.resolve(stored.history().getFileName()));
+
+    Results results = Judge.of(run).judge(CheckBudget.standard());
+    Documents.write(run.results(), results);
+
+    assertThat(results.violations()).containsExactly("unprocessed");
+    assertThat(results.inconclusive()).isEmpty();
+    assertThat(ReportWriter.write(root))
+        .content()
+        .contains("its client library", "<code>&lt;oops&gt; swallowed")
+        .doesNotContain("broker's developers");
   }
 
   @Test

@@ -318,6 +318,7 @@ final class WireMessages {
       if (!message.acknowledged() && (answer != null || message.answer == null)) {
         message.send = send;
         message.answer = answer;
+        message.withdrawn = false;
         message.offset = answer == null || half || delay > 0 ? -1 : answer.offset() + i;
         message.dueNanos = half ? NEVER : after(answer == null ? send : answer, delay);
       }
