@@ -145,4 +145,9 @@ public record FaultRecord(
   public boolean acted() {
     return tookEffect || !seen(Fact.ENDED).isEmpty();
   }
+
+  /** Returns whether both faults were in force at one instant, their ends included. */
+  public boolean overlaps(FaultRecord other) {
+    return startNanos <= other.lastNanos() && other.startNanos <= lastNanos();
+  }
 }

@@ -94,10 +94,6 @@ record FailOvers(
   }
 
   private Stream<FaultProof> overlapping(FaultRecord own) {
-    return proofs.stream()
-        .filter(
-            other ->
-                record(other).startNanos() <= own.lastNanos()
-                    && own.startNanos() <= record(other).lastNanos());
+    return proofs.stream().filter(other -> own.overlaps(record(other)));
   }
 }

@@ -2,10 +2,8 @@ package org.ordeal.checks.delivery;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +22,6 @@ import org.ordeal.history.typed.Op.ConsumeOp;
 import org.ordeal.history.typed.Op.HideOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
-import org.ordeal.history.typed.QueueOffset;
 
 /** Measures the repeats and waits of a history, and judges nothing. For one use, by one thread. */
 public final class DeliveryMeter {
@@ -113,10 +110,7 @@ public final class DeliveryMeter {
         .sightings(send.message())
         .limit(1)
         .forEach(first -> waited("", true, send, dueNanos(send), first.endNanos()));
-    Set<QueueOffset> places = new HashSet<>(history.finalPlaces(send.message()));
-    history
-        .sightings(send.message())
-        .filter(seen -> seen.isDirect() && places.remove(seen.place()))
+    history.copies(send.message()).stream()
         .skip(1)
         .forEach(
             copy -> tallies("", true, send, copy.endNanos()).forEach(tally -> tally.repeats++));

@@ -1,5 +1,7 @@
 package org.ordeal.checks.delivery;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +24,6 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
-import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.ScanEndOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Sighting;
@@ -56,9 +57,14 @@ public final class LedgerCheck extends DescribedCheck {
     Map<String, Long> firstReturned = new HashMap<>();
     Map<String, Long> firstMoved = new HashMap<>();
     long acknowledged = 0;
-    Map<String, Long> expiredBefore = new HashMap<>();
-    Map<String, Long> atRiskBefore = new HashMap<>();
-    readHorizons(history, expiredBefore, atRiskBefore);
+    Map<String, Long> expiredBefore =
+        history
+            .events(MessagesExpired.class)
+            .collect(toMap(MessagesExpired::queues, MessagesExpired::beforeNanos, Math::max));
+    Map<String, Long> atRiskBefore =
+        history
+            .events(MessagesAtRisk.class)
+            .collect(toMap(MessagesAtRisk::queues, MessagesAtRisk::beforeNanos, Math::max));
     AnomalyCollector anomalies = new AnomalyCollector(history);
     for (SendOp send : history.ok(SendOp.class).filter(one -> !one.held()).toList()) {
       acknowledged++;
@@ -179,16 +185,5 @@ public final class LedgerCheck extends DescribedCheck {
     return byQueues.getOrDefault(
         key.substring(0, Math.max(0, key.lastIndexOf('-'))),
         byQueues.getOrDefault("", Long.MIN_VALUE));
-  }
-
-  private static void readHorizons(
-      History history, Map<String, Long> expiredBefore, Map<String, Long> atRiskBefore) {
-    for (NemesisOp op : history.events()) {
-      if (op.event() instanceof MessagesExpired old) {
-        expiredBefore.merge(old.queues(), old.beforeNanos(), Math::max);
-      } else if (op.event() instanceof MessagesAtRisk risk) {
-        atRiskBefore.merge(risk.queues(), risk.beforeNanos(), Math::max);
-      }
-    }
   }
 }

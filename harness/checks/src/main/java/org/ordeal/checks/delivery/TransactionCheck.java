@@ -4,10 +4,8 @@ import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 import static org.ordeal.history.typed.Op.TransactionDecision.COMMIT;
 import static org.ordeal.history.typed.Op.TransactionDecision.ROLLBACK;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -30,7 +28,6 @@ import org.ordeal.history.typed.Op.DecisionOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.SettleOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
-import org.ordeal.history.typed.QueueOffset;
 import org.ordeal.history.typed.Sighting;
 
 /**
@@ -107,12 +104,7 @@ public final class TransactionCheck extends DescribedCheck {
 
   private static void countCopies(
       History history, IndexedMessage message, AnomalyCollector anomalies) {
-    Set<QueueOffset> places = new HashSet<>(history.finalPlaces(message));
-    List<Sighting> copies =
-        history
-            .sightings(message)
-            .filter(seen -> seen.isDirect() && places.remove(seen.place()))
-            .toList();
+    List<Sighting> copies = history.copies(message);
     for (int i = 1; i < copies.size(); i++) {
       Sighting seen = copies.get(i);
       long commits =

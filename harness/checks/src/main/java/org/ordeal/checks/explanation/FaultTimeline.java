@@ -569,7 +569,7 @@ public final class FaultTimeline {
       long at = window.beganAt - 1;
       Disappearance last = new Disappearance(at, at, at, Long.MAX_VALUE);
       Suspects suspects = new Suspects(new BitSet(), key, List.of(last));
-      suspects.faults.set(bit, window.takes(cause(bit)) && mayHit(window, groupsOf(key)));
+      suspects.faults().set(bit, window.takes(cause(bit)) && mayHit(window, groupsOf(key)));
       if (candidates(AnomalyKind.NOT_LINEARIZABLE, suspects).isEmpty()) {
         continue;
       }
@@ -596,17 +596,17 @@ public final class FaultTimeline {
   public List<Suspect> candidates(AnomalyKind anomaly, Suspects suspects) {
     List<Suspect> all = new ArrayList<>();
     List<Suspect> slowing = new ArrayList<>();
-    for (int bit : suspects.faults.stream().toArray()) {
+    for (int bit : suspects.faults().stream().toArray()) {
       FaultWindow window = window(bit);
       LossCause cause = cause(bit);
       // An end of a queue is no message: the message that stood there has the facts.
-      boolean named = suspects.gone.stream().anyMatch(gone -> gone.message() != null);
+      boolean named = suspects.gone().stream().anyMatch(gone -> gone.message() != null);
       List<Optional<Copies>> each =
-          suspects.gone.stream()
+          suspects.gone().stream()
               .filter(gone -> !named || gone.message() != null)
               .map(
                   gone ->
-                      groupsOf(suspects.key, gone).stream()
+                      groupsOf(suspects.key(), gone).stream()
                           .filter(group -> mayHit(window, List.of(group)))
                           .map(group -> facts(bit, group, gone))
                           .flatMap(facts -> facts.copies(anomaly, windows))

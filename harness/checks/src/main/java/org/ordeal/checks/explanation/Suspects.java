@@ -9,18 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The faults that came at the right time to explain an occurrence of an anomaly. What they really
  * took is for {@link FaultTimeline#explanation}. Not thread-safe.
  */
-public final class Suspects {
+public record Suspects(BitSet faults, @Nullable String key, List<Disappearance> gone) {
 
-  /** A bit for each fault and cause. */
-  final BitSet faults;
-
-  final @Nullable String key;
-  final List<Disappearance> gone;
-
-  Suspects(BitSet faults, @Nullable String key, List<Disappearance> gone) {
-    this.faults = faults;
-    this.key = key;
-    this.gone = new ArrayList<>(gone);
+  public Suspects {
+    gone = new ArrayList<>(gone);
   }
 
   /** Returns the suspects of an occurrence that no fault can explain. */

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.checks.delivery.BatchCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
@@ -54,7 +54,7 @@ public final class HoldCheck {
 
   private final History history;
   private final AckRule rule;
-  private final Map<String, String> groups = new TreeMap<>();
+  private final Map<String, String> groups;
   private final Set<String> leaders = new HashSet<>();
   private final AnomalyCollector anomalies;
   private final Set<RequestKind> controlled = EnumSet.noneOf(RequestKind.class);
@@ -71,12 +71,10 @@ public final class HoldCheck {
     this.history = history;
     this.rule = rule;
     anomalies = new AnomalyCollector(history);
-    for (NemesisOp op : history.events()) {
-      if (op.event() instanceof RoleChanged change) {
-        groups.put(change.node(), change.group());
-        if (change.role() == BrokerRole.LEADER || rule.quorum() != QuorumKind.MASTER_AND_SLAVES) {
-          leaders.add(change.node());
-        }
+    groups = FaultTimeline.of(history).roles().groups();
+    for (RoleChanged change : history.events(RoleChanged.class).toList()) {
+      if (change.role() == BrokerRole.LEADER || rule.quorum() != QuorumKind.MASTER_AND_SLAVES) {
+        leaders.add(change.node());
       }
     }
     Map<Integer, HoldInterval> holds = HoldInterval.in(history, faults, groups.keySet());

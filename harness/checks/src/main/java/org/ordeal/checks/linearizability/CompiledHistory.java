@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.Partition.OperationRow;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.linearizability.search.ValueTable;
 import org.ordeal.history.Operation;
@@ -24,15 +24,10 @@ import org.ordeal.history.OperationType;
  * history is linearizable just if each partition is.
  *
  * @param partitions in order of their first operation
- * @param events by key: where each event of the partition stands in the history, from 0
  * @param operations how many operations clients invoked
  * @param truncated how the file was cut off, if it was
  */
-record CompiledHistory(
-    List<Partition> partitions,
-    Map<@Nullable String, LongArrayList> events,
-    long operations,
-    Optional<String> truncated) {
+record CompiledHistory(List<Partition> partitions, long operations, Optional<String> truncated) {
 
   /** Few, since what lies before an event may be 64 MiB long. */
   private static final int EVENTS_BETWEEN_CHECKS = 1 << 6;
@@ -55,11 +50,6 @@ record CompiledHistory(
       }
     }
     return compiler.finish(stream.truncated());
-  }
-
-  /** Returns where each event of a partition stands in the history, from 0. */
-  LongArrayList eventsOf(Partition partition) {
-    return Objects.requireNonNull(events.get(partition.key));
   }
 
   /** Returns whether any operation completed in a way that says something. */
@@ -98,13 +88,13 @@ record CompiledHistory(
 
     /** Leaves out the rows that were dropped, and those that never completed and have no effect. */
     Partition finish(@Nullable String key, ObjectModel model) {
-      Partition.Rows kept = new Partition.Rows(rows.size());
+      List<OperationRow> kept = new ArrayList<>(rows.size());
       for (CompiledRow row : rows) {
         if (!row.dropped && (row.ret != Partition.NEVER || model.forget(row.cells))) {
-          kept.add(row.cells, row.call, row.ret);
+          kept.add(new OperationRow(kept.size(), row.cells, row.call, row.ret));
         }
       }
-      return kept.partition(key, model, values, events.size());
+      return new Partition(key, model, values, events, events.size(), kept);
     }
   }
 
@@ -184,13 +174,8 @@ record CompiledHistory(
 
     CompiledHistory finish(Optional<String> truncated) {
       List<Partition> partitions = new ArrayList<>();
-      Map<@Nullable String, LongArrayList> events = new HashMap<>();
-      byKey.forEach(
-          (key, object) -> {
-            partitions.add(object.finish(key, model));
-            events.put(key, object.events);
-          });
-      return new CompiledHistory(partitions, events, operations, truncated);
+      byKey.forEach((key, object) -> partitions.add(object.finish(key, model)));
+      return new CompiledHistory(partitions, operations, truncated);
     }
   }
 }

@@ -28,7 +28,6 @@ import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
-import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.checks.log.StaleReads;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
@@ -113,9 +112,10 @@ public class LinearizabilityCheck implements HistoryCheck {
       }
       return result(history, compiled, decisions, limits, start);
     } catch (RemainingBudget.Exceeded e) {
-      return unknown("unknown: " + e.reason() + " before the history was read", start);
+      return CheckResult.unknown(
+          name(), "unknown: %s before the history was read".formatted(e.getMessage()));
     } catch (OutOfMemoryError e) {
-      return unknown("the heap of this process is too small for this history", start);
+      return CheckResult.unknown(name(), "the heap of this process is too small for this history");
     }
   }
 
@@ -135,11 +135,6 @@ public class LinearizabilityCheck implements HistoryCheck {
             + " not hold at first. Knossos' histories write nil where the result of a read was not"
             + " recorded: if that is so here, say --unrecorded-reads. If it is not, the register has"
             + " lost its value");
-  }
-
-  private CheckResult unknown(String reason, long start) {
-    return new CheckResult(
-        name(), Verdict.UNKNOWN, reason, 0, seconds(start), Map.of(), List.of(), Map.of());
   }
 
   private static double seconds(long start) {
@@ -181,7 +176,7 @@ public class LinearizabilityCheck implements HistoryCheck {
       verdict = Verdict.UNKNOWN;
       unknown = "nothing is wrong as far as the history goes, but it was cut short";
     }
-    List<Anomaly> anomalies = describe(history, compiled, failures, limits);
+    List<Anomaly> anomalies = describe(history, failures, limits);
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("model", model.name());
     compiled.truncated().ifPresent(told -> details.put("truncated", told));
@@ -205,15 +200,12 @@ public class LinearizabilityCheck implements HistoryCheck {
    * The anomalies of the objects that failed, in order of time, and the faults that explain them.
    */
   private List<Anomaly> describe(
-      HistorySource history,
-      CompiledHistory compiled,
-      Map<Partition, Decision> failures,
-      RemainingBudget limits)
+      HistorySource history, Map<Partition, Decision> failures, RemainingBudget limits)
       throws IOException {
     if (failures.isEmpty()) {
       return List.of();
     }
-    Witnesses witnesses = new Witnesses(compiled);
+    Witnesses witnesses = new Witnesses();
     Map<Partition, Counterexample> examples = new LinkedHashMap<>();
     Map<Partition, Integer> invented = new LinkedHashMap<>();
     Map<Partition, Anomaly> failed = new LinkedHashMap<>();
@@ -237,7 +229,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     witnesses.read(history);
     examples.forEach(
         (partition, example) -> failed.put(partition, anomaly(partition, example, witnesses)));
-    LossesOfObjects losses = new LossesOfObjects(FaultTimeline.ofLines(history), compiled);
+    LossesOfObjects losses = new LossesOfObjects(FaultTimeline.ofLines(history));
     failed.replaceAll((partition, one) -> one.explainedBy(losses.explain(partition, limits)));
     List<Anomaly> anomalies = new ArrayList<>(failed.values());
     anomalies.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
@@ -271,7 +263,7 @@ public class LinearizabilityCheck implements HistoryCheck {
    * linearization, since a system that guarantees no linearizable registers has no waiver for it.
    */
   private static Anomaly invented(Partition partition, int row, Witnesses witnesses) {
-    String value = Values.show(partition.values.value(partition.a[row]));
+    String value = partition.values.show(partition.a[row]);
     return new Anomaly(
         AnomalyKind.UNEXPECTED,
         partition.key,

@@ -1,5 +1,7 @@
 package org.ordeal.checks.linearizability;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -168,7 +170,10 @@ final class LogModel extends ObjectModel {
 
     @Override
     public String show(int state) {
-      return LogModel.show(states.get(state), values);
+      List<Integer> log = states.get(state);
+      var last = log.stream().skip(Math.max(0, log.size() - MAX_SHOWN)).map(values::show);
+      return "the log has %s entries".formatted(log.size())
+          + (log.isEmpty() ? "" : ", the last of them " + last.collect(joining(", ")));
     }
   }
 
@@ -180,14 +185,6 @@ final class LogModel extends ObjectModel {
           case MAX_OFFSET -> offset == log.size();
           default -> kind.a() == (offset < log.size() ? log.get(offset) : ValueTable.NULL);
         };
-  }
-
-  private static String show(List<Integer> log, ValueTable values) {
-    String last = values.show(log.subList(Math.max(0, log.size() - MAX_SHOWN), log.size()));
-    return "the log has "
-        + log.size()
-        + " entries"
-        + (log.isEmpty() ? "" : ", the last of them " + last);
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.Partition.OperationRow;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
@@ -29,7 +30,7 @@ import org.ordeal.history.Verdict;
  * where it was linearizable before, between and after the faults, whatever they left of it: what it
  * may have lost is the business of the check {@code log}. Not thread-safe.
  */
-record LossesOfObjects(FaultTimeline faults, CompiledHistory compiled) {
+record LossesOfObjects(FaultTimeline faults) {
 
   /** Returns the explanation of an object that failed; null for none. */
   @Nullable Explanation explain(Partition partition, RemainingBudget limits) {
@@ -41,15 +42,14 @@ record LossesOfObjects(FaultTimeline faults, CompiledHistory compiled) {
   /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */
   private List<Suspects> explaining(
       Partition partition, List<LossWindow> windows, RemainingBudget limits) {
-    LongArrayList positions = compiled.eventsOf(partition);
     List<LossWindow> needed = new ArrayList<>(windows);
-    if (!explained(partition, positions, needed, limits)) {
+    if (!explained(partition, needed, limits)) {
       return List.of();
     }
     for (LossWindow window : windows) {
       List<LossWindow> others = new ArrayList<>(needed);
       others.remove(window);
-      if (!others.isEmpty() && explained(partition, positions, others, limits)) {
+      if (!others.isEmpty() && explained(partition, others, limits)) {
         needed = others;
       }
     }
@@ -87,10 +87,8 @@ record LossesOfObjects(FaultTimeline faults, CompiledHistory compiled) {
   }
 
   private static boolean explained(
-      Partition partition,
-      LongArrayList positions,
-      List<LossWindow> windows,
-      RemainingBudget limits) {
+      Partition partition, List<LossWindow> windows, RemainingBudget limits) {
+    LongArrayList positions = partition.positions;
     List<EventRange> own = new ArrayList<>();
     for (LossWindow window : windows) {
       int settled =
@@ -119,34 +117,24 @@ record LossesOfObjects(FaultTimeline faults, CompiledHistory compiled) {
     /** Room for a loss between any two events. */
     private static final int SPACE = 4;
 
-    private record RelaxedRow(Cells cells, int call, int ret) {}
-
     Partition relaxed() {
-      List<RelaxedRow> rows = new ArrayList<>();
+      List<OperationRow> rows = new ArrayList<>();
 
       for (int i = 0; i < windows.size(); i++) {
         EventRange window = windows.get(i);
 
-        rows.add(
-            new RelaxedRow(
-                new Cells(RegisterModel.LOSS, i, 0),
-                SPACE * window.began,
-                SPACE * window.settled + 1));
+        Cells loss = new Cells(RegisterModel.LOSS, i, 0);
+        rows.add(new OperationRow(-1, loss, SPACE * window.began, SPACE * window.settled + 1));
       }
       for (int row = 0; row < partition.size; row++) {
         add(rows, row);
       }
-      rows.sort(Comparator.comparingInt(RelaxedRow::call));
-      Partition.Rows sorted = new Partition.Rows(rows.size());
-      rows.forEach(row -> sorted.add(row.cells, row.call, row.ret));
-      return sorted.partition(
-          partition.key,
-          new RegisterModel(register, windows.stream().map(this::restored).toList()),
-          partition.values,
-          SPACE * partition.length + SPACE);
+      rows.sort(Comparator.comparingInt(OperationRow::call));
+      var lossy = new RegisterModel(register, windows.stream().map(this::restored).toList());
+      return partition.with(lossy, SPACE * partition.length + SPACE, rows);
     }
 
-    private void add(List<RelaxedRow> rows, int row) {
+    private void add(List<OperationRow> rows, int row) {
       int ret = partition.ret[row];
       for (EventRange window : windows) {
         boolean during = partition.call[row] < window.settled && ret >= window.began;
@@ -158,7 +146,8 @@ record LossesOfObjects(FaultTimeline faults, CompiledHistory compiled) {
         }
       }
       rows.add(
-          new RelaxedRow(
+          new OperationRow(
+              row,
               partition.cells(row),
               SPACE * partition.call[row] + 2,
               ret == Partition.NEVER ? ret : SPACE * ret + 2));

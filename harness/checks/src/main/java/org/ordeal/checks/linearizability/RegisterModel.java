@@ -13,7 +13,6 @@ import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.linearizability.search.ValueTable;
-import org.ordeal.checks.linearizability.search.Values;
 
 /**
  * A cell that holds one value: {@code write v}, {@code read}, and for {@code cas-register} also
@@ -185,7 +184,7 @@ final class RegisterModel extends ObjectModel {
       @Override
       public String show(int state) {
         return "the register holds "
-            + (state == unread ? "an old value" : Values.show(partition.values.value(state)));
+            + (state == unread ? "an old value" : partition.values.show(state));
       }
     };
   }

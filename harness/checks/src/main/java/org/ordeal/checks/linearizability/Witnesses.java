@@ -1,6 +1,5 @@
 package org.ordeal.checks.linearizability;
 
-import com.carrotsearch.hppc.LongArrayList;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,21 +15,14 @@ import org.ordeal.history.format.HistorySource;
  */
 final class Witnesses {
 
-  private final CompiledHistory compiled;
-
   /** By position in the history; null until it is read. */
   private final Map<Long, @Nullable Operation> wanted = new HashMap<>();
 
-  Witnesses(CompiledHistory compiled) {
-    this.compiled = compiled;
-  }
-
   /** Asks for both events of a row. */
   void want(Partition partition, int row) {
-    LongArrayList events = compiled.eventsOf(partition);
-    wanted.put(events.get(partition.call[row]), null);
+    wanted.put(partition.positions.get(partition.call[row]), null);
     if (partition.completed(row)) {
-      wanted.put(events.get(partition.ret[row]), null);
+      wanted.put(partition.positions.get(partition.ret[row]), null);
     }
   }
 
@@ -40,7 +32,7 @@ final class Witnesses {
 
   /** The event at a position of a partition. */
   Operation at(Partition partition, int position) {
-    Operation event = wanted.get(compiled.eventsOf(partition).get(position));
+    Operation event = wanted.get(partition.positions.get(position));
     if (event == null) {
       throw new IllegalStateException(
           "the history has changed while it was checked: event %d of %s is gone"

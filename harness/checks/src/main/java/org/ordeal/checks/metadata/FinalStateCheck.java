@@ -91,10 +91,8 @@ public final class FinalStateCheck {
     this.history = history;
     this.anomalies = new AnomalyCollector(history);
     progress = new IdleProgress(history, anomalies);
-    for (NemesisOp op : history.events()) {
-      if (op.event() instanceof MessagesExpired old) {
-        expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
-      }
+    for (MessagesExpired old : history.events(MessagesExpired.class).toList()) {
+      expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
     }
     history.ok(LookupOp.class).filter(FinalStateCheck::isByKey).forEach(this::takeKey);
     history.all(Op.class).forEach(this::take);

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -384,5 +386,18 @@ public final class History implements HistorySource {
   @Override
   public OperationStream open() {
     return OperationStream.of(positions().mapToObj(this::line).iterator(), truncated);
+  }
+
+  /** Returns the cluster's events of one type, in order. */
+  public <E extends ClusterEvent> Stream<E> events(Class<E> type) {
+    return all(NemesisOp.class).map(NemesisOp::event).filter(type::isInstance).map(type::cast);
+  }
+
+  /** Returns the first direct sighting of each copy of a message that the final read found. */
+  public List<Sighting> copies(IndexedMessage message) {
+    Set<QueueOffset> places = new HashSet<>(finalPlaces(message));
+    return sightings(message)
+        .filter(seen -> seen.isDirect() && places.remove(seen.place()))
+        .toList();
   }
 }

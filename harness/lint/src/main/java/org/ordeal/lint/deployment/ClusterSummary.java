@@ -2,6 +2,7 @@ package org.ordeal.lint.deployment;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -61,19 +62,13 @@ public final class ClusterSummary {
         && !cluster.master().keeps(FaultImpact.FAIL_OVER)) {
       loses.add("the master is cut off from the others");
     }
+    String losing = Plurals.listed(loses, "or", "");
     if (keeps.isEmpty()) {
-      return "May lose the last seconds when %s.".formatted(or(loses));
+      return "May lose the last seconds when %s.".formatted(losing);
     }
     return "Keeps acknowledged messages when %s%s."
         .formatted(
-            or(keeps), loses.isEmpty() ? "" : "; may lose the last seconds when " + or(loses));
-  }
-
-  private static String or(List<String> alternatives) {
-    return alternatives.size() == 1
-        ? alternatives.getFirst()
-        : String.join(", ", alternatives.subList(0, alternatives.size() - 1))
-            + " or "
-            + alternatives.getLast();
+            Plurals.listed(keeps, "or", ""),
+            loses.isEmpty() ? "" : "; may lose the last seconds when " + losing);
   }
 }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
-import org.ordeal.verdict.guarantee.Guarantees;
+import org.ordeal.history.text.Plurals;
 
 /** Sentences about faults, for people who read a verdict. Times are seconds since the start. */
 public final class FaultText {
@@ -82,7 +82,7 @@ public final class FaultText {
 
   /** Returns names as part of a sentence. */
   static String names(List<String> names) {
-    return names.isEmpty() ? "the cluster" : Guarantees.and(names);
+    return Plurals.listed(names, "and", "the cluster");
   }
 
   static String seconds(long nanos) {

@@ -57,10 +57,7 @@ record Losses(List<FaultRecord> faults, List<Incident> messages, Failure.Span ac
             .filter(fault -> !fault.traits().destroys() && cause.traits().destroys())
             .filter(fault -> fault.traits().takes(LossCause.UNREPLICATED))
             .filter(fault -> Collections.disjoint(fault.nodes(), cause.nodes()))
-            .filter(
-                fault ->
-                    fault.startNanos() <= cause.lastNanos()
-                        && cause.startNanos() <= fault.lastNanos())
+            .filter(cause::overlaps)
             .toList();
     if (others.isEmpty()) {
       return "";

@@ -25,6 +25,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Requirement;
@@ -264,16 +265,11 @@ public final class Guarantees {
         && other.atMillis() <= recovery.applyAsLong(one.atMillis() + one.durationMillis());
   }
 
-  /** Lists one or more words, the last behind "and". */
-  public static String and(List<String> phrases) {
-    return phrases.size() == 1
-        ? phrases.getFirst()
-        : String.join(", ", phrases.subList(0, phrases.size() - 1)) + " and " + phrases.getLast();
-  }
-
   private static Guarantee guarantee(
       Configuration configuration, boolean keeps, List<String> impacts) {
-    String when = impacts.isEmpty() ? "while no fault affects a broker" : "under " + and(impacts);
+    String when =
+        (impacts.isEmpty() ? "" : "under ")
+            + Plurals.listed(impacts, "and", "while no fault affects a broker");
     String name =
         "%s with %s%s"
             .formatted(

@@ -18,6 +18,7 @@ import org.ordeal.history.Explanation.Suspect;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.text.Plurals;
 
 /**
  * The condition of {@link Waiver#UNGUARANTEED_LOSS}: the configuration gives no guarantee under the
@@ -117,6 +118,6 @@ record LossEvidence(
   }
 
   private static String names(List<String> nodes) {
-    return nodes.isEmpty() ? "no broker" : Guarantees.and(nodes);
+    return Plurals.listed(nodes, "and", "no broker");
   }
 }

@@ -1,7 +1,10 @@
 package org.ordeal.checks.linearizability.search;
 
+import com.carrotsearch.hppc.LongArrayList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton.ModelInput;
@@ -49,19 +52,46 @@ public final class Partition {
   /** By row, the row of the partition that this one was cut from. */
   private final int[] origin;
 
-  private Partition(
-      @Nullable String key, ObjectModel model, ValueTable values, int length, Rows rows) {
+  /** Position of each of this object's events in the whole history. */
+  public final LongArrayList positions;
+
+  /**
+   * One operation.
+   *
+   * @param origin its row in the partition that was compiled from the history
+   */
+  public record OperationRow(int origin, Cells cells, int call, int ret) {}
+
+  /** Copies the rows, which must be in the order of their invocations, into columns. */
+  public Partition(
+      @Nullable String key,
+      ObjectModel model,
+      ValueTable values,
+      LongArrayList positions,
+      int length,
+      List<OperationRow> rows) {
     this.key = key;
     this.model = model;
     this.values = values;
-    this.size = rows.count;
+    this.positions = positions;
+    this.size = rows.size();
     this.length = length;
-    this.f = rows.f;
-    this.a = rows.a;
-    this.b = rows.b;
-    this.call = rows.call;
-    this.ret = rows.ret;
-    this.origin = rows.origin;
+    this.f = new byte[size];
+    IntStream.range(0, size).forEach(row -> f[row] = rows.get(row).cells.f);
+    this.a = rows.stream().mapToInt(row -> row.cells.a).toArray();
+    this.b = rows.stream().mapToInt(row -> row.cells.b).toArray();
+    this.call = rows.stream().mapToInt(OperationRow::call).toArray();
+    this.ret = rows.stream().mapToInt(OperationRow::ret).toArray();
+    this.origin = rows.stream().mapToInt(OperationRow::origin).toArray();
+  }
+
+  /** Returns other rows of the same object. */
+  public Partition with(ObjectModel other, int events, List<OperationRow> rows) {
+    return new Partition(key, other, values, positions, events, rows);
+  }
+
+  private OperationRow row(int row) {
+    return new OperationRow(origin[row], cells(row), call[row], ret[row]);
   }
 
   /** Returns the code and the cells of a row, as a copy. */
@@ -105,7 +135,7 @@ public final class Partition {
 
   /** Returns the operations and completions known just after the event at the given position. */
   public Partition prefix(int position) {
-    Rows selection = new Rows(size);
+    List<OperationRow> selection = new ArrayList<>();
     for (int row = 0; row < size; row++) {
       if (call[row] > position) {
         continue;
@@ -113,10 +143,10 @@ public final class Partition {
       Cells cells = cells(row);
       boolean open = ret[row] > position && ret[row] != NEVER;
       if (!open || model.forget(cells)) {
-        selection.add(origin[row], cells, call[row], open ? NEVER : ret[row]);
+        selection.add(new OperationRow(origin[row], cells, call[row], open ? NEVER : ret[row]));
       }
     }
-    return selection.partition(key, model, values, position + 1);
+    return with(model, position + 1, selection);
   }
 
   /**
@@ -125,66 +155,21 @@ public final class Partition {
    * one is not either.
    */
   public Partition loosened(BitSet rows) {
-    Rows selection = new Rows(size);
+    List<OperationRow> selection = new ArrayList<>();
     for (int row = rows.nextSetBit(0); row >= 0 && row < size; row = rows.nextSetBit(row + 1)) {
       Cells cells = cells(row);
       if (!model.observer(cells)) {
-        selection.add(origin[row], cells, ALWAYS, NEVER);
+        selection.add(new OperationRow(origin[row], cells, ALWAYS, NEVER));
       }
     }
     for (int row = rows.nextClearBit(0); row < size; row = rows.nextClearBit(row + 1)) {
-      selection.add(origin[row], cells(row), call[row], ret[row]);
+      selection.add(row(row));
     }
-    return selection.partition(key, model, values, length);
+    return with(model, length, selection);
   }
 
   /** Only the given rows. */
   public Partition only(BitSet rows) {
-    Rows selection = new Rows(size);
-    for (int row = rows.nextSetBit(0); row >= 0 && row < size; row = rows.nextSetBit(row + 1)) {
-      selection.add(origin[row], cells(row), call[row], ret[row]);
-    }
-    return selection.partition(key, model, values, length);
-  }
-
-  /** Rows being gathered, in order of invocation. Not thread-safe. */
-  public static final class Rows {
-    private final byte[] f;
-    private final int[] a;
-    private final int[] b;
-    private final int[] call;
-    private final int[] ret;
-    private final int[] origin;
-    private int count;
-
-    /** Makes room for at most so many rows. */
-    public Rows(int capacity) {
-      f = new byte[capacity];
-      a = new int[capacity];
-      b = new int[capacity];
-      call = new int[capacity];
-      ret = new int[capacity];
-      origin = new int[capacity];
-    }
-
-    /** Adds an operation with the positions of its invocation and its completion. */
-    public void add(Cells cells, int callAt, int retAt) {
-      add(count, cells, callAt, retAt);
-    }
-
-    private void add(int from, Cells cells, int callAt, int retAt) {
-      f[count] = cells.f;
-      a[count] = cells.a;
-      b[count] = cells.b;
-      call[count] = callAt;
-      ret[count] = retAt;
-      origin[count++] = from;
-    }
-
-    /** Returns the rows as a partition whose positions are below {@code length}. */
-    public Partition partition(
-        @Nullable String key, ObjectModel model, ValueTable values, int length) {
-      return new Partition(key, model, values, length, this);
-    }
+    return with(model, length, rows.get(0, size).stream().mapToObj(this::row).toList());
   }
 }

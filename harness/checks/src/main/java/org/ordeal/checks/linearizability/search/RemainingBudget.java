@@ -15,10 +15,6 @@ public final class RemainingBudget {
     Exceeded(String reason) {
       super(reason, null, false, false);
     }
-
-    public String reason() {
-      return String.valueOf(getMessage());
-    }
   }
 
   private final long startNanos;
@@ -79,7 +75,7 @@ public final class RemainingBudget {
     try {
       return search.apply(scope);
     } catch (Exceeded e) {
-      return Decision.unknown(algorithm, e.reason());
+      return Decision.unknown(algorithm, String.valueOf(e.getMessage()));
     } finally {
       bytes.addAndGet(-scope.own.get());
     }

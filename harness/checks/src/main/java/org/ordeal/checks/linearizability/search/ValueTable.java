@@ -1,6 +1,5 @@
 package org.ordeal.checks.linearizability.search;
 
-import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,16 +40,6 @@ public final class ValueTable {
     return values.size() - 1;
   }
 
-  /** The value with a number. */
-  public @Nullable Object value(int id) {
-    return values.get(id);
-  }
-
-  /** Returns the values with these numbers as text, separated by commas. */
-  public String show(List<Integer> ids) {
-    return ids.stream().map(id -> Values.show(value(id))).collect(joining(", "));
-  }
-
   /** Returns a value in the form in which equal values are equal objects. */
   private static @Nullable Object plain(@Nullable Object value) {
     if (value == null
@@ -74,5 +63,10 @@ public final class ValueTable {
       return sorted;
     }
     throw new IllegalArgumentException("a value of " + value.getClass() + " is no plain data");
+  }
+
+  /** Returns the value with this id as a short text. */
+  public String show(int id) {
+    return Values.show(values.get(id));
   }
 }
