@@ -1,7 +1,22 @@
 package org.ordeal.faults.disk;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.disk.control.ControlSecret;
 
 /**
  * Commands the disks of one daemon. Thread-safe. Every method throws {@link DiskException} if the
@@ -25,79 +40,186 @@ import java.util.List;
  * <p>Every request carries the daemon's {@linkplain org.ordeal.faults.disk.control.ControlSecret
  * secret}; any other is refused.
  */
-public interface DiskControl extends AutoCloseable {
+public record DiskControl(URI address, ControlSecret secret, HttpClient client)
+    implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * A control for the daemon at an address such as {@code http://127.0.0.1:7777}; does not connect
+   * yet.
+   *
+   * @param secret that the daemon at this address has made
+   */
+  public static DiskControl connect(URI address, ControlSecret secret) {
+    return new DiskControl(
+        address,
+        secret,
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(5))
+            .build());
+  }
 
   /** Creates and mounts a disk. It serves when this returns. */
-  DiskInfo create(DiskOptions options) throws DiskException;
+  public DiskInfo create(DiskOptions options) throws DiskException {
+    return read(call("POST", "/disks", options), DiskInfo.class);
+  }
 
   /** All mounted disks, by name. */
-  List<DiskInfo> list() throws DiskException;
+  public List<DiskInfo> list() throws DiskException {
+    return List.of(read(call("GET", "/disks", null), DiskInfo[].class));
+  }
 
   /** One disk. */
-  DiskInfo disk(String disk) throws DiskException;
+  public DiskInfo disk(String disk) throws DiskException {
+    return read(call("GET", at(disk), null), DiskInfo.class);
+  }
 
   /** Activates a fault; it is active when this returns. */
-  DiskToxic addToxic(String disk, DiskToxic toxic) throws DiskException;
+  public DiskToxic addToxic(String disk, DiskToxic toxic) throws DiskException {
+    return read(call("POST", at(disk) + "/toxics", toxic), DiskToxic.class);
+  }
 
   /** Removes a fault. Operations that it holds back go on. */
-  ToxicEvidence removeToxic(String disk, String toxic) throws DiskException;
+  public ToxicEvidence removeToxic(String disk, String toxic) throws DiskException {
+    return read(call("DELETE", at(disk) + "/toxics/" + encode(toxic), null), ToxicEvidence.class);
+  }
 
   /** Returns the evidence of an active fault so far. */
-  ToxicEvidence evidence(String disk, String toxic) throws DiskException;
+  public ToxicEvidence evidence(String disk, String toxic) throws DiskException {
+    return read(call("GET", at(disk) + "/toxics/" + encode(toxic), null), ToxicEvidence.class);
+  }
 
   /** Returns the evidence of each fault since the mount, removed ones included, oldest first. */
-  List<ToxicEvidence> evidence(String disk) throws DiskException;
+  public List<ToxicEvidence> evidence(String disk) throws DiskException {
+    return List.of(read(call("GET", at(disk) + "/evidence", null), ToxicEvidence[].class));
+  }
 
   /** Removes every fault of a disk; says what each did. */
-  List<ToxicEvidence> heal(String disk) throws DiskException;
+  public List<ToxicEvidence> heal(String disk) throws DiskException {
+    return List.of(read(call("POST", at(disk) + "/heal", null), ToxicEvidence[].class));
+  }
 
   /**
    * Cuts the power of several disks in one instant. The disks stay mounted and show their durable
    * state.
    */
-  PowerLossReport powerLoss(PowerLoss cut) throws DiskException;
+  public PowerLossReport powerLoss(PowerLoss cut) throws DiskException {
+    return read(call("POST", "/power-loss", cut), PowerLossReport.class);
+  }
 
   /**
    * Keeps a copy of the durable state of the files that match a glob, for a {@link
    * Corruption.StaleRestore}.
    */
-  String snapshot(String disk, String path) throws DiskException;
+  public String snapshot(String disk, String path) throws DiskException {
+    return read(call("POST", at(disk) + "/snapshots", Map.of("path", path)), JsonNode.class)
+        .path("snapshot")
+        .asText();
+  }
 
   /** Damages durable files once. */
-  CorruptionReport corrupt(String disk, Corruption corruption) throws DiskException;
+  public CorruptionReport corrupt(String disk, Corruption corruption) throws DiskException {
+    return read(call("POST", at(disk) + "/corruptions", corruption), CorruptionReport.class);
+  }
 
   /** Counters. */
-  DiskStatistics statistics(String disk) throws DiskException;
+  public DiskStatistics statistics(String disk) throws DiskException {
+    return read(call("GET", at(disk) + "/statistics", null), DiskStatistics.class);
+  }
 
   /**
    * Makes everything that the disk was handed durable. Dirty pages of memory maps stay with the
    * kernel.
    */
-  void sync(String disk) throws DiskException;
+  public void sync(String disk) throws DiskException {
+    call("POST", at(disk) + "/sync", null);
+  }
 
   /**
    * Makes the store durable, copies it into a new file, and records every later operation there,
    * for {@code DiskRecord}. Operations then run one at a time, and each sync first fetches the
    * dirty pages of other files' memory maps. A power loss, damage and unmounting end the record.
    */
-  void record(String disk, Path file) throws DiskException;
+  public void record(String disk, Path file) throws DiskException {
+    call("POST", at(disk) + "/record", Map.of("file", file.toAbsolutePath().toString()));
+  }
 
   /**
    * Adds a mark to the record, such as an acknowledgement. All that programs have stored into
    * memory maps is recorded before it, but does not become durable.
    */
-  void mark(String disk, String label) throws DiskException;
+  public void mark(String disk, String label) throws DiskException {
+    call("POST", at(disk) + "/marks", Map.of("label", label));
+  }
 
   /** Ends the record, if there is one; it can be read when this returns. */
-  void endRecord(String disk) throws DiskException;
+  public void endRecord(String disk) throws DiskException {
+    call("DELETE", at(disk) + "/record", null);
+  }
 
   /** Heals, makes everything durable, unmounts; lazily if processes still hold files open. */
-  void unmount(String disk) throws DiskException;
+  public void unmount(String disk) throws DiskException {
+    call("DELETE", at(disk), null);
+  }
 
   /** Unmounts every disk and ends the daemon. */
-  void shutdown() throws DiskException;
+  public void shutdown() throws DiskException {
+    call("POST", "/shutdown", null);
+  }
 
   /** Gives back the connection; the daemon goes on. */
   @Override
-  void close();
+  public void close() {
+    client.shutdownNow();
+  }
+
+  private static String at(String disk) {
+    return "/disks/" + encode(disk);
+  }
+
+  private static String encode(String segment) {
+    return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  private String call(String method, String path, @Nullable Object body) throws DiskException {
+    try {
+      HttpRequest.Builder request =
+          HttpRequest.newBuilder(address.resolve(path))
+              .timeout(TIMEOUT)
+              .header(ControlSecret.HEADER, secret.headerValue());
+      if (body == null) {
+        request.method(method, BodyPublishers.noBody());
+      } else {
+        request.header("Content-Type", "application/json");
+        request.method(method, BodyPublishers.ofString(JSON.writeValueAsString(body)));
+      }
+      HttpResponse<String> response =
+          client.send(request.build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+      if (response.statusCode() >= 300) {
+        throw new DiskException(
+            JSON.readTree(response.body()).path("error").asText(response.body()));
+      }
+      return response.body();
+    } catch (DiskException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new DiskException(
+          "The disk daemon at " + address + " did not answer " + method + " " + path + ": " + e, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DiskException(
+          "Interrupted while the disk daemon answered " + method + " " + path + ".", e);
+    }
+  }
+
+  private <T> T read(String body, Class<T> type) throws DiskException {
+    try {
+      return JSON.readValue(body, type);
+    } catch (JsonProcessingException e) {
+      throw new DiskException("The disk daemon's answer could not be read: " + body, e);
+    }
+  }
 }

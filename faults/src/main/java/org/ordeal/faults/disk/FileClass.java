@@ -1,9 +1,9 @@
 package org.ordeal.faults.disk;
 
-import java.util.Locale;
+import org.ordeal.history.text.Labeled;
 
 /** The purpose of a file in a broker's store; see {@link StoreLayout}. */
-public enum FileClass {
+public enum FileClass implements Labeled {
   COMMIT_LOG,
   /** Consume queues. */
   QUEUE,
@@ -16,10 +16,5 @@ public enum FileClass {
   /** Epochs, terms, votes, and the identity of a member. */
   EPOCH,
   TIMER,
-  OTHER;
-
-  /** Returns the name on the command line, such as {@code commit-log}. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
+  OTHER
 }

@@ -1,6 +1,5 @@
 package org.ordeal.faults.disk;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
@@ -37,21 +36,5 @@ public enum MetadataMode {
   @JsonValue
   public String label() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /**
-   * The mode with that label.
-   *
-   * @throws IllegalArgumentException if there is none
-   */
-  @JsonCreator
-  public static MetadataMode of(String label) {
-    for (MetadataMode mode : values()) {
-      if (mode.label().equals(label)) {
-        return mode;
-      }
-    }
-    throw new IllegalArgumentException(
-        "There is no metadata mode \"" + label + "\"; choose \"ext4\", \"xfs\" or \"strict\".");
   }
 }

@@ -16,9 +16,10 @@ import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.faults.disk.ToxicEvidence.HitSample;
+import org.ordeal.history.text.Labeled;
 
 /** The attributes that tie a crash to an operation of a disk, and the wait for that operation. */
-public final class CrashTrigger {
+public record CrashTrigger(FaultEnvironment environment, InjectionRequest request) {
   private static final String NONE = "none";
   private static final String ANY = "any";
   private static final String START = "start";
@@ -62,16 +63,6 @@ public final class CrashTrigger {
   public static final List<Attribute> ATTRIBUTES =
       List.of(OPERATION, FILES, NTH, MOMENT, DURING, WAIT);
 
-  private final FaultEnvironment environment;
-  private final InjectionRequest request;
-  private final Map<String, Object> attributes;
-
-  CrashTrigger(FaultEnvironment environment, InjectionRequest request) {
-    this.environment = environment;
-    this.request = request;
-    this.attributes = request.attributes();
-  }
-
   /** Returns whether the attributes of a fault name an operation. */
   public static boolean isNamed(Map<String, Object> attributes) {
     return !NONE.equals(attributes.getOrDefault(OPERATION.name(), NONE));
@@ -96,7 +87,7 @@ public final class CrashTrigger {
 
   /** Returns whether the nodes must crash and start before operations count. */
   boolean duringStart() {
-    return START.equals(attributes.get(DURING.name()));
+    return START.equals(request.attributes().get(DURING.name()));
   }
 
   /** Sets the trap on the disks of the request's nodes. */
@@ -104,7 +95,7 @@ public final class CrashTrigger {
     DiskToxic trap =
         new DiskToxic("trap-" + request.id(), DiskToxic.DISK_TRAP, "upstream", 1, Map.of())
             .onOperations(word(OPERATION))
-            .with("count", Attribute.longValue(attributes, NTH.name()))
+            .with("count", Attribute.longValue(request.attributes(), NTH.name()))
             .with("after", word(MOMENT).equals("after"));
     if (!word(FILES).equals(ANY)) {
       trap = trap.onPath(glob());
@@ -113,16 +104,14 @@ public final class CrashTrigger {
   }
 
   private String glob() throws FaultException {
-    for (Map.Entry<FileClass, String> files : environment.layout().globs().entrySet()) {
-      if (files.getKey().label().equals(word(FILES))) {
-        return files.getValue();
-      }
-    }
-    throw new FaultException("This system has no %s files.".formatted(word(FILES)));
+    return Labeled.find(FileClass.values(), word(FILES))
+        .map(environment.layout().globs()::get)
+        .orElseThrow(
+            () -> new FaultException("This system has no %s files.".formatted(word(FILES))));
   }
 
   private String word(Attribute attribute) {
-    return String.valueOf(attributes.get(attribute.name()));
+    return String.valueOf(request.attributes().get(attribute.name()));
   }
 
   /** Waits until a disk holds the operation; returns false if none does in time, or in a start. */
@@ -131,7 +120,8 @@ public final class CrashTrigger {
         "%s number %s of %s files%s"
             .formatted(
                 word(OPERATION), word(NTH), word(FILES), duringStart() ? " in its start" : "");
-    long deadline = environment.nanos() + Attribute.longValue(attributes, WAIT.name()) * 1_000_000;
+    long deadline =
+        environment.nanos() + Attribute.longValue(request.attributes(), WAIT.name()) * 1_000_000;
     boolean over = false;
     while (!over) {
       environment.sleep(POLL);

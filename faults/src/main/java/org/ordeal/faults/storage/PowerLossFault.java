@@ -4,6 +4,7 @@ import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -116,7 +117,8 @@ public final class PowerLossFault extends DiskFault {
     Map<String, Object> attributes = complete(given);
     WriteBackPolicy writeBack =
         new WriteBackPolicy(
-            MetadataMode.of(String.valueOf(attributes.get(METADATA.name()))),
+            MetadataMode.valueOf(
+                String.valueOf(attributes.get(METADATA.name())).toUpperCase(Locale.ROOT)),
             Attribute.longValue(attributes, DATA_AGE.name()),
             Attribute.longValue(attributes, METADATA_AGE.name()));
     return Optional.of(new DiskSetup(writeBack, DURABLE.equals(attributes.get(SETUP.name()))));

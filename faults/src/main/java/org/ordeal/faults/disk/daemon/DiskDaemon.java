@@ -21,7 +21,6 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.control.ControlSecret;
-import org.ordeal.faults.disk.control.HttpDiskControl;
 
 /**
  * The process that serves fault disks, seen from the process that started it.
@@ -137,7 +136,7 @@ public record DiskDaemon(Process process, DiskControl control) implements AutoCl
     if (address == null || secret == null) {
       throw new IOException("The disk daemon ended, or did not say where it listens.");
     }
-    return HttpDiskControl.connect(
+    return DiskControl.connect(
         URI.create(address.substring(DiskMain.READY.length()).trim()), secret);
   }
 

@@ -100,14 +100,10 @@ public final class StaleMounts {
   }
 
   private static List<StaleMount> remove(Predicate<OwnMount> which) {
-    List<StaleMount> removals = new ArrayList<>();
-    for (OwnMount mount : list()) {
-      // One at a time: a path leads to the uppermost of its mounts, which this may have removed.
-      if (which.test(mount)) {
-        removals.add(new StaleMount(mount, Unmounting.lazily(mount.mountPoint())));
-      }
-    }
-    return removals;
+    return list().stream()
+        .filter(which)
+        .map(mount -> new StaleMount(mount, Unmounting.lazily(mount.mountPoint())))
+        .toList();
   }
 
   /** Asks in a thread of its own, which a file system that stalls may keep. */

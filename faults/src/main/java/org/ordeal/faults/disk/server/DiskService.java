@@ -48,7 +48,7 @@ final class DiskService {
                     .formatted(options.name(), name, taken.backing(), taken.mountPoint()));
           }
         });
-    MountedDisk disk = MountedDisk.mount(options, helper);
+    MountedDisk disk = new MountedDisk(options, helper);
     disks.put(options.name(), disk);
     places.put(options.name(), wanted);
     return disk.info();

@@ -204,12 +204,7 @@ final class LinkedPath implements DataPath, AutoCloseable {
   /** Counts since the mount. */
   LinkStatistics statistics() {
     long now = System.nanoTime();
-    int waiting = 0;
-    long longest = 0;
-    for (DiskCall call : calls.values()) {
-      waiting++;
-      longest = Math.max(longest, now - call.began);
-    }
+    var waits = calls.values().stream().mapToLong(call -> now - call.began).summaryStatistics();
     return new LinkStatistics(
         answered.sum(),
         answeredNanos.sum(),
@@ -217,8 +212,8 @@ final class LinkedPath implements DataPath, AutoCloseable {
         bytesToStorage.sum(),
         bytesFromStorage.sum(),
         broken.sum(),
-        waiting,
-        longest);
+        (int) waits.getCount(),
+        Math.max(0, waits.getMax()));
   }
 
   /** A signal ends a request only where it ends the caller: one that is stopped waits on. */

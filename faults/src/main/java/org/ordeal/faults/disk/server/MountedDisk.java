@@ -38,7 +38,7 @@ final class MountedDisk {
   private final @Nullable LinkedPath link;
   private final FuseSession session;
 
-  private MountedDisk(DiskOptions options, @Nullable Path helper) throws IOException {
+  MountedDisk(DiskOptions options, @Nullable Path helper) throws IOException {
     this.options = options;
     makeDirectory(options.backing());
     makeDirectory(options.mountPoint());
@@ -112,11 +112,6 @@ final class MountedDisk {
 
   private static String sibling(Path backing, String what) {
     return backing.resolveSibling("." + backing.getFileName() + "." + what).toString();
-  }
-
-  /** Mounts a disk; {@code helper} as of {@link FuseMount#mount}. */
-  static MountedDisk mount(DiskOptions options, @Nullable Path helper) throws IOException {
-    return new MountedDisk(options, helper);
   }
 
   DiskOptions options() {

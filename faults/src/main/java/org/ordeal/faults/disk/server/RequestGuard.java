@@ -15,13 +15,10 @@ import org.ordeal.faults.disk.control.ControlSecret;
  * Origin} and the content type are checked all the same, so that a page that learns it, by whatever
  * mistake, is still refused.
  */
-final class RequestGuard {
+record RequestGuard(ControlSecret secret, int port) {
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
   private static final int UNSUPPORTED_TYPE = 415;
-
-  private final ControlSecret secret;
-  private final Set<String> hosts;
 
   /** Reason for which a request is refused, with its HTTP status. */
   record HttpRefusal(int status, String reason) {}
@@ -31,14 +28,11 @@ final class RequestGuard {
    *
    * @param port at which the server listens on loopback
    */
-  RequestGuard(ControlSecret secret, int port) {
-    this.secret = secret;
-    this.hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
-  }
 
   /** Returns why a request is refused, or null if it may be served. Does not read its body. */
   @Nullable HttpRefusal check(HttpExchange exchange) {
     Headers headers = exchange.getRequestHeaders();
+    Set<String> hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
     List<String> host = headers.getOrDefault("Host", List.of());
     if (host.size() != 1 || !hosts.contains(host.getFirst().toLowerCase(Locale.ROOT))) {
       return new HttpRefusal(

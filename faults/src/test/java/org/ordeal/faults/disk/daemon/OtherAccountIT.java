@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.disk.DaemonOrSkip;
 import org.ordeal.faults.disk.DiskOptions;
-import org.ordeal.faults.disk.control.HttpDiskControl;
 
 /** Tests what an ordinary account of the machine can do with a disk daemon that runs as root. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -58,7 +57,7 @@ class OtherAccountIT {
           .control()
           .create(DiskOptions.of("d", directory.resolve("durable"), directory.resolve("mount")));
       Files.writeString(directory.resolve("mount/f"), "unsynced");
-      int port = ((HttpDiskControl) daemon.control()).address().getPort();
+      int port = daemon.control().address().getPort();
 
       for (Map.Entry<String, String> request : REQUESTS.entrySet()) {
         assertThat(asOther(ask(port, request.getKey(), request.getValue())))

@@ -22,7 +22,6 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.DiskOptions.DurabilityTarget;
-import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.disk.daemon.StaleMounts;
@@ -105,13 +104,6 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
     StoreDisks wanted = launch.provisions().disks();
     if (wanted == null) {
       return null;
-    }
-    FuseSupport support = FuseSupport.probe();
-    if (!support.available()) {
-      throw new EnvironmentException(
-          "The faults of this run need a fault disk under every broker, and none can be mounted"
-              + " here. "
-              + support.reason());
     }
     List<PlannedNode> brokers = launch.spec().members(NodeKind.BROKER);
     teardown.add(() -> brokers.stream().map(stores).forEach(Disks::settle));

@@ -8,12 +8,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** Checks a machine and reports what can run on it. Changes nothing. */
@@ -25,17 +25,13 @@ public final class Doctor {
   private Doctor() {}
 
   /** State of a prerequisite. */
-  public enum Health {
+  public enum Health implements Labeled {
     /** Available. */
     OK,
     /** Not available, so that some feature cannot run. */
     MISSING,
     /** Available, but barely sufficient. */
-    TIGHT;
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    TIGHT
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.ordeal.checks.linearizability.search;
 
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
