@@ -1,9 +1,4 @@
-/**
- * The HTTP interface of the disk daemon on loopback, in the manner of Toxiproxy's: its server and
- * its client.
- *
- * <p>Bodies are JSON; an error answers {@code {"error": sentence, "status": code}}.
- */
+/** The secret that the disk daemon shares with those who may command it. */
 @NullMarked
 package org.ordeal.faults.disk.control;
 

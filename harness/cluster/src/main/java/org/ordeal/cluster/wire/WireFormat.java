@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 
 /**
  * Frames of RocketMQ's remoting protocol, in both header formats.
@@ -42,9 +44,7 @@ public final class WireFormat {
   private static final int BINARY = 1;
   private static final int CLIENT_VERSION = 433;
   private static final List<String> LANGUAGES =
-      List.of(
-          "JAVA", "CPP", "DOTNET", "PYTHON", "DELPHI", "ERLANG", "RUBY", "OTHER", "HTTP", "GO",
-          "PHP", "OMS", "RUST");
+      Stream.of(LanguageCode.values()).map(Enum::name).toList();
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private WireFormat() {}

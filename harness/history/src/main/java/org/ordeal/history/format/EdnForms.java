@@ -62,7 +62,7 @@ final class EdnForms {
     } catch (HistoryFormatException e) {
       throw e;
     } catch (NotKept e) {
-      throw input.error(e.problem());
+      throw input.error(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       throw input.error("not EDN: " + CanonicalText.brief(String.valueOf(e.getMessage())));
     } catch (StackOverflowError e) {

@@ -21,10 +21,6 @@ final class ExactNumbers {
     NotKept(String problem) {
       super(problem, null, false, false);
     }
-
-    String problem() {
-      return String.valueOf(getMessage());
-    }
   }
 
   /** Returns an integer that fits into 64 bits. */

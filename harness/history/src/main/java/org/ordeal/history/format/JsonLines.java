@@ -123,7 +123,7 @@ final class JsonLines implements HistoryReader.Decoder {
       }
       inexact = "the number " + CanonicalText.brief(parser.getText()) + " does not fit in 64 bits";
     } catch (NotKept e) {
-      inexact = e.problem();
+      inexact = e.getMessage();
     }
     return null;
   }

@@ -2,6 +2,7 @@ package org.ordeal.history.format;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
@@ -69,13 +70,8 @@ record OperationFields(
   }
 
   private OperationType type() {
-    return switch (String.valueOf(fields.get("type"))) {
-      case "invoke" -> OperationType.INVOKE;
-      case "ok" -> OperationType.OK;
-      case "fail" -> OperationType.FAIL;
-      case "info" -> OperationType.INFO;
-      default -> throw wrong("type", "invoke, ok, fail or info");
-    };
+    return Optional.ofNullable(PlainLines.TYPES.get(String.valueOf(fields.get("type"))))
+        .orElseThrow(() -> wrong("type", "invoke, ok, fail or info"));
   }
 
   private @Nullable String text(String name) {

@@ -20,7 +20,7 @@ final class PlainLines {
   private static final int MAX_DIGITS = 18;
   private static final int MAX_DEPTH = 3;
   private static final int MAX_TEXT_BYTES = 512;
-  private static final Map<String, OperationType> TYPES =
+  static final Map<String, OperationType> TYPES =
       Arrays.stream(OperationType.values()).collect(toMap(OperationType::label, type -> type));
 
   /** Recent texts by their hash. Names and values recur, and a decoded history keeps them all. */
