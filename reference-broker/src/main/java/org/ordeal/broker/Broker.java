@@ -23,7 +23,7 @@ import org.ordeal.broker.node.OffsetLocks;
 import org.ordeal.broker.node.SubscriptionGroups;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.broker.send.SendRequests;
-import org.ordeal.broker.statistics.BrokerCounters;
+import org.ordeal.broker.statistics.TrafficStatistics;
 import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.Limits;
@@ -93,7 +93,7 @@ public final class Broker implements AutoCloseable {
             new Clients(),
             new OffsetLocks(),
             new OffsetCommits(replica),
-            new BrokerCounters(settings.cluster(), config.clock()),
+            new TrafficStatistics(settings.cluster(), config.clock()),
             readers,
             config.storeHost(),
             config.clock());

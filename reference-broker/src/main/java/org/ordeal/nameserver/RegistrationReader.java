@@ -7,7 +7,6 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,9 +101,7 @@ final class RegistrationReader {
   }
 
   private static List<String> texts(JsonNode array) {
-    var texts = new ArrayList<String>();
-    array.forEach(each -> texts.add(each.asText()));
-    return texts;
+    return array.valueStream().map(JsonNode::asText).toList();
   }
 
   private static Content unpack(byte[] body) throws BadRequestException {

@@ -13,16 +13,12 @@ import org.slf4j.LoggerFactory;
 final class Dispatcher extends SimpleChannelInboundHandler<Command> {
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
 
-  private final RequestHandler handler;
+  private final RemotingPipeline pipeline;
   private final Peer peer;
-  private final MemoryBudget requests;
-  private final RemotingCounters counters;
 
-  Dispatcher(RequestHandler handler, Peer peer, MemoryBudget requests, RemotingCounters counters) {
-    this.requests = requests;
-    this.handler = handler;
+  Dispatcher(RemotingPipeline pipeline, Peer peer) {
+    this.pipeline = pipeline;
     this.peer = peer;
-    this.counters = counters;
   }
 
   @Override
@@ -32,7 +28,7 @@ final class Dispatcher extends SimpleChannelInboundHandler<Command> {
       return;
     }
 
-    new Exchange(command, peer, requests).admit(handler);
+    new Exchange(command, peer, pipeline.requests()).admit(pipeline.handler());
   }
 
   @Override
@@ -40,7 +36,7 @@ final class Dispatcher extends SimpleChannelInboundHandler<Command> {
     var root =
         cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
     if (root instanceof CorruptFrameException) {
-      if (counters.corrupt()) {
+      if (pipeline.counters().corrupt()) {
         log.warn("Closing the connection of {}: {}", peer, root.getMessage());
       }
     } else if (root instanceof IOException) {

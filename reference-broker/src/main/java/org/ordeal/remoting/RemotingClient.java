@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.remoting.protocol.Command;
@@ -63,8 +64,7 @@ public final class RemotingClient implements AutoCloseable {
     try {
       target = unresolved(address);
     } catch (IllegalArgumentException e) {
-      future.completeExceptionally(new IOException(e.getMessage(), e));
-      return future;
+      return CompletableFuture.failedFuture(new IOException(e.getMessage(), e));
     }
     var dialled =
         new Bootstrap()
@@ -108,15 +108,13 @@ public final class RemotingClient implements AutoCloseable {
   public static InetSocketAddress unresolved(String address) {
     int colon = address.lastIndexOf(':');
     try {
-      if (colon > 0) {
-        return InetSocketAddress.createUnresolved(
-            address.substring(0, colon).trim(),
-            Integer.parseInt(address.substring(colon + 1).trim()));
-      }
-    } catch (IllegalArgumentException e) {
+      Objects.checkIndex(colon - 1, address.length());
+      return InetSocketAddress.createUnresolved(
+          address.substring(0, colon).trim(),
+          Integer.parseInt(address.substring(colon + 1).trim()));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("\"" + address + "\" is no address host:port.", e);
     }
-    throw new IllegalArgumentException("\"" + address + "\" is no address host:port.");
   }
 
   @Override

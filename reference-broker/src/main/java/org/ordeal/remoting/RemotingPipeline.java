@@ -40,7 +40,7 @@ record RemotingPipeline(
             backpressure,
             new FrameEncoder(),
             new FrameDecoder(limits, budget, buffers, backpressure),
-            new Dispatcher(handler, peer, requests, counters));
+            new Dispatcher(this, peer));
     return peer;
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.remoting;
 
+import java.util.Map;
 import org.ordeal.remoting.protocol.BadRequestException;
 
 /** Serves requests. */
@@ -13,4 +14,15 @@ public interface RequestHandler {
    * @throws Exception any other is a fault of ours, answered {@code SYSTEM_ERROR}, outcome unknown
    */
   void handle(Exchange exchange) throws Exception;
+
+  /** Wraps a handler whose refusals carry these fields, as those of Apache's broker do. */
+  static RequestHandler refusingWith(Map<String, String> fields, RequestHandler handler) {
+    return exchange -> {
+      try {
+        handler.handle(exchange);
+      } catch (BadRequestException e) {
+        exchange.reply(e.answer(fields));
+      }
+    };
+  }
 }

@@ -72,18 +72,20 @@ record PeerMessage(
     }
   }
 
-  private byte[] encode() throws IOException {
+  private byte[] encode() throws SerializationException {
     var bytes = new ByteArrayOutputStream();
     try (var out = new DataOutputStream(bytes)) {
       for (var text : new String[] {kind.name(), group, member, incarnation, about, reason}) {
         out.writeUTF(text);
       }
       out.write(body);
+    } catch (IOException e) {
+      throw new SerializationException("The message cannot be written: " + e.getMessage(), e);
     }
     return bytes.toByteArray();
   }
 
-  private static PeerMessage decode(byte[] content) throws IOException {
+  private static PeerMessage decode(byte[] content) throws DeserializationException {
     try (var in = new DataInputStream(new ByteArrayInputStream(content))) {
       return new PeerMessage(
           Kind.valueOf(in.readUTF()),
@@ -93,8 +95,8 @@ record PeerMessage(
           in.readUTF(),
           in.readUTF(),
           in.readAllBytes());
-    } catch (IllegalArgumentException e) {
-      throw new IOException("No message is of this kind: " + e.getMessage(), e);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new DeserializationException("The message cannot be read: " + e.getMessage(), e);
     }
   }
 
@@ -103,7 +105,7 @@ record PeerMessage(
     public <T extends RequestCommand> boolean serializeContent(T request, InvokeContext context)
         throws SerializationException {
       var command = (RpcRequestCommand) request;
-      command.setContent(content(command.getRequestObject()));
+      command.setContent(((PeerMessage) command.getRequestObject()).encode());
       return true;
     }
 
@@ -111,38 +113,22 @@ record PeerMessage(
     public <T extends ResponseCommand> boolean serializeContent(T response)
         throws SerializationException {
       var command = (RpcResponseCommand) response;
-      command.setContent(content(command.getResponseObject()));
+      command.setContent(((PeerMessage) command.getResponseObject()).encode());
       return true;
-    }
-
-    private static byte[] content(Object message) throws SerializationException {
-      try {
-        return ((PeerMessage) message).encode();
-      } catch (IOException e) {
-        throw new SerializationException("The message cannot be written: " + e.getMessage(), e);
-      }
     }
 
     @Override
     public <T extends RequestCommand> boolean deserializeContent(T request)
         throws DeserializationException {
-      ((RpcRequestCommand) request).setRequestObject(message(request.getContent()));
+      ((RpcRequestCommand) request).setRequestObject(decode(request.getContent()));
       return true;
     }
 
     @Override
     public <T extends ResponseCommand> boolean deserializeContent(T response, InvokeContext context)
         throws DeserializationException {
-      ((RpcResponseCommand) response).setResponseObject(message(response.getContent()));
+      ((RpcResponseCommand) response).setResponseObject(decode(response.getContent()));
       return true;
-    }
-
-    private static PeerMessage message(byte[] content) throws DeserializationException {
-      try {
-        return decode(content);
-      } catch (IOException e) {
-        throw new DeserializationException("The message cannot be read: " + e.getMessage(), e);
-      }
     }
   }
 }

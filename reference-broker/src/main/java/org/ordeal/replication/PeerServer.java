@@ -124,12 +124,9 @@ final class PeerServer {
 
   /** Returns the system's error, from the JDK or from Netty's native transport. */
   private static @Nullable IOException bindFailure(@Nullable Throwable failure) {
-    for (var cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof IOException refused) {
-        return refused;
-      }
-    }
-    return null;
+    return failure == null || failure instanceof IOException
+        ? (IOException) failure
+        : bindFailure(failure.getCause());
   }
 
   private static void pause(Member member, String address) throws IOException {

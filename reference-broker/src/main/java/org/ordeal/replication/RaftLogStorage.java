@@ -8,13 +8,11 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.state.RaftEntries;
 import org.ordeal.replication.state.ReplicaStore;
-import org.ordeal.store.LogRecord;
 import org.ordeal.store.NoSpaceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,10 +127,7 @@ final class RaftLogStorage implements LogStorage {
 
   @Override
   public int appendEntries(List<LogEntry> entries) {
-    var records = new ArrayList<LogRecord>(entries.size());
-    for (var entry : entries) {
-      records.add(RaftEntries.toRecord(entry));
-    }
+    var records = entries.stream().map(RaftEntries::toRecord).toList();
     try {
       while (true) {
         // What a full disk cut short may have gone in for a part.

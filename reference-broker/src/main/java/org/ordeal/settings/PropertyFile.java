@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,11 +107,7 @@ public final class PropertyFile {
   }
 
   private static boolean continues(CharSequence line) {
-    int slashes = 0;
-    while (slashes < line.length() && line.charAt(line.length() - 1 - slashes) == '\\') {
-      slashes++;
-    }
-    return slashes % 2 == 1;
+    return line.toString().replace("\\\\", "").endsWith("\\");
   }
 
   public boolean has(String key) {
@@ -169,14 +166,13 @@ public final class PropertyFile {
 
   public <E extends Enum<E>> E choice(String key, E otherwise) {
     var value = text(key, otherwise.name());
-    for (var each : otherwise.getDeclaringClass().getEnumConstants()) {
-      if (each.name().equals(value)) {
-        return each;
-      }
+    var type = otherwise.getDeclaringClass();
+    try {
+      return Enum.valueOf(type, value);
+    } catch (IllegalArgumentException unknown) {
+      errorIfFirst(key, "must be one of " + EnumSet.allOf(type));
+      return otherwise;
     }
-    errorIfFirst(
-        key, "must be one of " + List.of(otherwise.getDeclaringClass().getEnumConstants()));
-    return otherwise;
   }
 
   /** Notes that a key's value cannot be used; {@code problem} goes on after the value. */

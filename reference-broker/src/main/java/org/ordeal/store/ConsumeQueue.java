@@ -78,13 +78,17 @@ public final class ConsumeQueue implements Closeable {
     }
 
     Tail without(int head) {
-      var left = count - head;
-      return new Tail(
-          first + head,
-          left,
-          Arrays.copyOfRange(positions, head, count),
-          Arrays.copyOfRange(sizes, head, count),
-          Arrays.copyOfRange(tags, head, count));
+      var rest = part(head, count);
+      return new Tail(rest.first, rest.count, rest.position, rest.size, rest.tag);
+    }
+
+    Units part(int from, int to) {
+      return new Units(
+          first + from,
+          to - from,
+          Arrays.copyOfRange(positions, from, to),
+          Arrays.copyOfRange(sizes, from, to),
+          Arrays.copyOfRange(tags, from, to));
     }
 
     static Tail empty(long first) {
@@ -270,12 +274,7 @@ public final class ConsumeQueue implements Closeable {
         throw new EOFException(
             "%s has no offset %d: it ends at %d.".formatted(directory, offset, maxOffset()));
       }
-      return new Units(
-          offset,
-          to - from,
-          Arrays.copyOfRange(waiting.positions, from, to),
-          Arrays.copyOfRange(waiting.sizes, from, to),
-          Arrays.copyOfRange(waiting.tags, from, to));
+      return waiting.part(from, to);
     }
     var count = (int) Math.min(max, waiting.first - offset);
     try {

@@ -1,6 +1,5 @@
 package org.ordeal.store;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
@@ -130,11 +129,8 @@ final class Segment {
   static @Nullable Segment open(Disk disk, Path path) throws IOException {
     var file = disk.open(path);
     var header = ByteBuffer.allocate(HEADER_BYTES);
-    try {
+    if (file.size() >= HEADER_BYTES) {
       file.read(header, 0);
-    } catch (EOFException e) {
-      file.close();
-      return null;
     }
     header.rewind();
     var whole =

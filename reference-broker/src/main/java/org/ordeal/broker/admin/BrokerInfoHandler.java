@@ -59,11 +59,6 @@ record BrokerInfoHandler(BrokerContext node) {
     info.put("litePullThreadPoolQueueCapacity", "100000");
     info.put("queryThreadPoolQueueCapacity", "20000");
     info.put("EndTransactionThreadPoolQueueCapacity", "100000");
-    var latencies = counters.putLatencies;
-    info.put("putLatency99", String.format(Locale.ROOT, "%.2f", latencies.percentileMillis(0.99)));
-    info.put(
-        "putLatency999", String.format(Locale.ROOT, "%.2f", latencies.percentileMillis(0.999)));
-    info.put("putMessageDistributeTime", latencies.distribution());
     info.put("commitLogMinOffset", Long.toString(status.minCommitLogOffset()));
     info.put("commitLogMaxOffset", Long.toString(status.maxCommitLogOffset()));
     info.put(

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.SubscriptionGroups;
@@ -26,7 +27,7 @@ record StatsHandler(BrokerContext node) {
   void traffic(Exchange exchange) throws BadRequestException {
     var name = exchange.fields().required("statsName");
     var key = exchange.fields().required("statsKey");
-    var meter = node.counters().traffic().find(name, key);
+    var meter = node.counters().find(name, key);
     if (meter == null) {
       throw new BadRequestException("The stats <" + name + "> <" + key + "> not exist");
     }
@@ -62,9 +63,7 @@ record StatsHandler(BrokerContext node) {
     }
     var body = Bodies.object();
     Bodies.putUnquoted(body, "offsetTable", table);
-    body.put(
-        "topicPutTps",
-        node.counters().traffic().perSecond(TrafficStatistics.Name.TOPIC_PUT_NUMS, name));
+    body.put("topicPutTps", node.counters().perSecond(TrafficStatistics.Name.TOPIC_PUT_NUMS, name));
     return Command.success(body);
   }
 
@@ -87,7 +86,6 @@ record StatsHandler(BrokerContext node) {
       requireRows(table.size() + topic.readQueueNums());
       perSecond +=
           node.counters()
-              .traffic()
               .perSecond(TrafficStatistics.Name.GROUP_GET_NUMS, TrafficStatistics.key(name, group));
       for (int i = 0; i < topic.readQueueNums(); i++) {
         long broker = node.replica().maxOffset(name, i);
@@ -116,13 +114,10 @@ record StatsHandler(BrokerContext node) {
   }
 
   private Set<String> topicsOf(String group) {
-    var topics = new TreeSet<String>();
-    for (var each : offsets()) {
-      if (each.group().equals(group)) {
-        topics.add(each.topic());
-      }
-    }
-    return topics;
+    return offsets().stream()
+        .filter(each -> each.group().equals(group))
+        .map(ConsumerOffset::topic)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private List<ConsumerOffset> offsets() {

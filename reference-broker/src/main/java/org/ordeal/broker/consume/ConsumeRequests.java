@@ -29,7 +29,7 @@ public final class ConsumeRequests {
     var clients = new ClientHandler(node);
     routes.put(RequestCode.PULL_MESSAGE, pulling::pull);
     routes.put(RequestCode.LITE_PULL_MESSAGE, pulling::pull);
-    routes.put(RequestCode.POP_MESSAGE, popping::pop);
+    routes.put(RequestCode.POP_MESSAGE, popping.handler());
     routes.put(RequestCode.ACK_MESSAGE, acks::acknowledge);
     routes.put(RequestCode.BATCH_ACK_MESSAGE, acks::acknowledgeMany);
     routes.put(RequestCode.CHANGE_MESSAGE_INVISIBLETIME, acks::changeInvisibleTime);
@@ -63,11 +63,8 @@ public final class ConsumeRequests {
     popping.held().resumeAll(_ -> true);
   }
 
-  public int heldPulls() {
-    return pulling.held().size();
-  }
-
-  public int heldPops() {
-    return popping.held().size();
+  /** Counts the pulls and pops that wait for a message. */
+  public int held() {
+    return pulling.held().size() + popping.held().size();
   }
 }

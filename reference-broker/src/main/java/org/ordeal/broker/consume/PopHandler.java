@@ -16,6 +16,7 @@ import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.OffsetLocks.GroupQueue;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.RequestHandler;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
@@ -81,12 +82,8 @@ final class PopHandler {
     return held;
   }
 
-  void pop(Exchange exchange) {
-    try {
-      begin(exchange);
-    } catch (BadRequestException e) {
-      exchange.reply(e.answer(place(0, 0, 0)));
-    }
+  RequestHandler handler() {
+    return RequestHandler.refusingWith(place(0, 0, 0), this::begin);
   }
 
   /** Returns the fields that every answer to a pop has. */

@@ -11,7 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
-import org.ordeal.broker.statistics.BrokerCounters;
+import org.ordeal.broker.statistics.TrafficStatistics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.RequestHandler;
 import org.ordeal.remoting.protocol.BadRequestException;
@@ -40,7 +40,7 @@ public record BrokerContext(
     Clients clients,
     OffsetLocks offsetLocks,
     OffsetCommits commits,
-    BrokerCounters counters,
+    TrafficStatistics counters,
     Executor readers,
     InetSocketAddress storeHost,
     ServerClock clock) {
@@ -71,7 +71,7 @@ public record BrokerContext(
         .thenApply(
             outcome -> {
               if (outcome instanceof AppendOutcome.Appended) {
-                counters.traffic().stored(drafts);
+                counters.stored(drafts);
               }
               return outcome;
             });

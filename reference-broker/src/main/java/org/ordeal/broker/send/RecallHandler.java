@@ -45,7 +45,7 @@ record RecallHandler(BrokerContext node, TimedDelivery timed) {
   }
 
   /** Fields that every answer has. */
-  private static final Map<String, String> PLACE =
+  static final Map<String, String> PLACE =
       Map.of(MessageProperties.MSG_REGION, MessageProperties.REGION);
 
   /** Returns the handle of a message that was held back; null for one that was not. */
@@ -59,15 +59,7 @@ record RecallHandler(BrokerContext node, TimedDelivery timed) {
     return new Handle(topic, brokerName, Long.parseLong(out) + 1, id).encode();
   }
 
-  void recall(Exchange exchange) {
-    try {
-      begin(exchange);
-    } catch (BadRequestException e) {
-      exchange.reply(e.answer(PLACE));
-    }
-  }
-
-  private void begin(Exchange exchange) throws BadRequestException {
+  void recall(Exchange exchange) throws BadRequestException {
     var topic = exchange.fields().required("topic");
     if (!node.settings().timers().recall()) {
       throw AppendResponses.refusal(

@@ -40,15 +40,7 @@ record ReplyHandler(BrokerContext node) {
           Map.entry("reconsumeTimes", "j"),
           Map.entry("unitMode", "k"));
 
-  void reply(Exchange exchange) {
-    try {
-      begin(exchange);
-    } catch (BadRequestException e) {
-      exchange.reply(e.answer(MessageProperties.REGION_AND_TRACE));
-    }
-  }
-
-  private void begin(Exchange exchange) throws BadRequestException {
+  void reply(Exchange exchange) throws BadRequestException {
     node.requireLeader();
     var request = exchange.request();
     boolean brief = request.code() == RequestCode.SEND_REPLY_MESSAGE_V2;

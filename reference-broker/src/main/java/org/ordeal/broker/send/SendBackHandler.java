@@ -50,7 +50,7 @@ record SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
                 ResponseCode.SYSTEM_ERROR, "look message by offset failed, " + offset);
           }
           var message = StoredMessage.decode(bytes);
-          node.counters().traffic().givenBack(message.topic(), group);
+          node.counters().givenBack(message.topic(), group);
           boolean dead = message.reconsumeTimes() >= limit || level < 0;
           var target = (dead ? Topics.DEAD_LETTER_PREFIX : Topics.RETRY_PREFIX) + group;
           int queues = dead ? 1 : settings.retryQueues();

@@ -148,16 +148,9 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
         header.batch()
             ? batch(exchange, header, topic, queueId, body)
             : List.of(draft(exchange, header, topic, queueId, body, properties));
-    long begun = node.clock().nanos();
     var _ =
         node.append(drafts)
-            .thenAccept(
-                outcome -> {
-                  if (outcome instanceof AppendOutcome.Appended) {
-                    node.counters().putLatencies.record(node.clock().nanos() - begun);
-                  }
-                  answer(exchange, outcome, queueId, properties, body.length);
-                });
+            .thenAccept(outcome -> answer(exchange, outcome, queueId, properties, body.length));
   }
 
   private MessageDraft draft(

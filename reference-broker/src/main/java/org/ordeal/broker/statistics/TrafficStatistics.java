@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.timing.ServerClock;
@@ -40,7 +41,17 @@ public final class TrafficStatistics {
   /** Meters by the name of the statistic, then by its key. */
   private final Map<String, Map<String, TrafficMeter>> meters = new HashMap<>();
 
-  TrafficStatistics(String cluster, ServerClock clock) {
+  public final long startedMillis;
+  public final TrafficMeter putMessages;
+  public final TrafficMeter gotMessages;
+  public final LongAdder putBytes = new LongAdder();
+
+  public final LongAdder putFailed = new LongAdder();
+
+  public TrafficStatistics(String cluster, ServerClock clock) {
+    this.startedMillis = clock.millis();
+    this.putMessages = new TrafficMeter(clock.nanos());
+    this.gotMessages = new TrafficMeter(clock.nanos());
     this.clock = clock;
     this.cluster = cluster;
     for (var name : Name.values()) {
@@ -74,7 +85,8 @@ public final class TrafficStatistics {
   }
 
   /** Counts messages that a group was given. */
-  void given(String topic, String group, int messages, int bytes) {
+  public void given(String topic, String group, int messages, int bytes) {
+    gotMessages.add(messages);
     var key = key(topic, group);
     add(Name.GROUP_GET_NUMS, key, messages);
     add(Name.GROUP_GET_SIZE, key, bytes);
@@ -98,8 +110,10 @@ public final class TrafficStatistics {
   }
 
   /** Takes samples, and forgets what has not moved for a day; called about once a second. */
-  void sample() {
+  public void sample() {
     long now = clock.nanos();
+    putMessages.sample(now);
+    gotMessages.sample(now);
     for (var each : meters.values()) {
       each.values().removeIf(meter -> !meter.sample(now));
     }

@@ -98,12 +98,7 @@ public record Command(
   /** Code, opaque and sizes: without fields and body, which may be large or private. */
   @Override
   public String toString() {
-    return (isAnswer() ? "answer " : "request ")
-        + code
-        + " opaque="
-        + opaque
-        + (remark == null ? "" : " remark=" + remark)
-        + " body="
-        + (body == null ? 0 : body.length);
+    var kind = isAnswer() ? "answer" : "request";
+    return "%s %d opaque=%d remark=%s".formatted(kind, code, opaque, remark);
   }
 }

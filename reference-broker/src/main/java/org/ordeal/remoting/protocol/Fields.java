@@ -16,8 +16,7 @@ public record Fields(Map<String, String> values) {
   }
 
   public String text(String name, String otherwise) {
-    var value = values.get(name);
-    return value == null ? otherwise : value;
+    return values.getOrDefault(name, otherwise);
   }
 
   /** The field's value, which must be there. */

@@ -41,10 +41,11 @@ public final class HeaderCodec {
    */
   public static Command decode(HeaderFormat format, ByteBuf in, byte @Nullable [] body)
       throws CorruptFrameException {
-    return switch (format) {
-      case JSON -> decodeJson(in, body);
-      case ROCKETMQ -> decodeBinary(in, body);
-    };
+    try {
+      return format == HeaderFormat.JSON ? decodeJson(in, body) : decodeBinary(in, body);
+    } catch (IndexOutOfBoundsException e) {
+      throw new CorruptFrameException("A header ends too early.");
+    }
   }
 
   public static void encode(Command command, ByteBuf out) throws IOException {
@@ -152,28 +153,16 @@ public final class HeaderCodec {
 
   private static Command decodeBinary(ByteBuf in, byte @Nullable [] body)
       throws CorruptFrameException {
-    if (in.readableBytes() < 21) {
-      throw new CorruptFrameException("A binary header is shorter than 21 bytes.");
-    }
     int code = in.readShort();
     var language = Language.of(in.readByte());
     int version = in.readShort();
     int opaque = in.readInt();
     int flag = in.readInt();
     var remark = read(in, length(in, in.readInt()));
-    if (in.readableBytes() < 4) {
-      throw new CorruptFrameException("A binary header ends before its fields.");
-    }
     var map = in.readSlice(length(in, in.readInt()));
     var fields = new HashMap<String, String>();
     while (map.isReadable()) {
-      if (map.readableBytes() < 2) {
-        throw new CorruptFrameException("A binary header's fields end inside a name.");
-      }
       var name = read(map, length(map, map.readShort()));
-      if (map.readableBytes() < 4) {
-        throw new CorruptFrameException("A binary header's fields end before a value.");
-      }
       put(fields, name, read(map, length(map, map.readInt())));
     }
     return new Command(

@@ -1,45 +1,32 @@
 package org.ordeal.remoting.protocol;
 
+import java.util.Arrays;
+
 /** The language of a peer's client library, as headers name it; each with its binary code. */
 public enum Language {
-  JAVA(0),
-  CPP(1),
-  DOTNET(2),
-  PYTHON(3),
-  DELPHI(4),
-  ERLANG(5),
-  RUBY(6),
-  OTHER(7),
-  HTTP(8),
-  GO(9),
-  PHP(10),
-  OMS(11),
-  RUST(12),
-  NODE_JS(13);
-
-  final int code;
-
-  Language(int code) {
-    this.code = code;
-  }
+  JAVA,
+  CPP,
+  DOTNET,
+  PYTHON,
+  DELPHI,
+  ERLANG,
+  RUBY,
+  OTHER,
+  HTTP,
+  GO,
+  PHP,
+  OMS,
+  RUST,
+  NODE_JS;
 
   /** The language of that name, {@link #OTHER} where the name is not known. */
   static Language named(String name) {
-    for (var language : values()) {
-      if (language.name().equals(name)) {
-        return language;
-      }
-    }
-    return OTHER;
+    return Arrays.stream(values()).filter(one -> one.name().equals(name)).findAny().orElse(OTHER);
   }
 
   /** The language of that code, {@link #OTHER} where the code is not known. */
   static Language of(byte code) {
-    for (var language : values()) {
-      if (language.code == code) {
-        return language;
-      }
-    }
-    return OTHER;
+    // The constants stand in the order of their codes.
+    return code >= 0 && code < values().length ? values()[code] : OTHER;
   }
 }

@@ -395,10 +395,7 @@ public final class AppliedStore implements Closeable {
   /** Deletes queue files that no queue and no image needs any more; call after a checkpoint. */
   synchronized void deleteUnused(StateImage image) throws IOException {
     closeDropped();
-    var used = new HashSet<Path>();
-    for (var queue : queues.values()) {
-      used.add(queue.directory());
-    }
+    var used = new HashSet<>(queues.values().stream().map(ConsumeQueue::directory).toList());
     for (var named : image.queues()) {
       used.add(queueRoot.resolve(named.directory()));
       var queue = queues.get(new QueueKey(named.topic(), named.queueId()));
