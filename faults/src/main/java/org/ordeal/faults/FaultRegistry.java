@@ -15,8 +15,7 @@ public final class FaultRegistry {
   public static List<Fault> all() {
     List<Fault> faults = new ArrayList<>();
     ServiceLoader.load(Fault.class).forEach(faults::add);
-    faults.sort(Comparator.comparing(Fault::name));
-    return List.copyOf(faults);
+    return faults.stream().sorted(Comparator.comparing(Fault::name)).toList();
   }
 
   public static Optional<Fault> named(String name) {

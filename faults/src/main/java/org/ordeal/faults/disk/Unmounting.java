@@ -46,7 +46,7 @@ public final class Unmounting {
   }
 
   private static boolean helper(String options, Path mountPoint) {
-    Path helper = FuseProbe.helper();
+    Path helper = FuseSupport.helper();
     if (helper == null) {
       return false;
     }

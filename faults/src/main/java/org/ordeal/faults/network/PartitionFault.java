@@ -132,14 +132,10 @@ public final class PartitionFault extends DescribedFault {
         site.addAll(smallerHalf(Selection.of(members, NodeKind.PROXY), random));
         yield site;
       }
-      case HALVES, BRIDGE, MAJORITIES_RING -> {
-        // All members in the order that makes the shape: each group's beginning is one part.
-        List<String> ordered = new ArrayList<>();
-        for (List<PlannedNode> group : Selection.groups(members).values()) {
-          ordered.addAll(Selection.shuffled(group, random));
-        }
-        yield ordered;
-      }
+      case HALVES, BRIDGE, MAJORITIES_RING ->
+          Selection.groups(members).values().stream()
+              .flatMap(group -> Selection.shuffled(group, random).stream())
+              .toList();
       default -> throw new IllegalArgumentException(Selection.unknown(target, options()));
     };
   }

@@ -73,8 +73,16 @@ public final class RestartFault extends ProcessFault {
   /** Waves of nodes that are restarted one wave after the other. */
   static class Restarting extends WitnessedInjection {
 
+    /** When a change in several steps was complete; 0 before that, and for a plain restart. */
+    volatile long completeNanos;
+
     Restarting(FaultEnvironment environment, InjectionRequest request) {
       super(environment, request);
+    }
+
+    @Override
+    public long completeNanos() {
+      return Math.max(startNanos(), completeNanos);
     }
 
     final Injection apply(boolean inTurn) throws FaultException, InterruptedException {

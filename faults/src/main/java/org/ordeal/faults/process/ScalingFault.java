@@ -143,7 +143,6 @@ public abstract class ScalingFault extends ProcessFault {
   /** An injection whose planned time counts from the end of its change. */
   private abstract static class Scaling extends RestartFault.Restarting {
     final String group = hit.getFirst().member().group();
-    private volatile long completeNanos;
 
     Scaling(FaultEnvironment environment, InjectionRequest request) {
       super(environment, request);
@@ -156,11 +155,6 @@ public abstract class ScalingFault extends ProcessFault {
       change();
       tookEffect(true);
       completeNanos = environment.nanos();
-    }
-
-    @Override
-    public long completeNanos() {
-      return completeNanos;
     }
   }
 }

@@ -95,7 +95,6 @@ public final class UpgradeFault extends ProcessFault {
     private final List<TargetNode> upgraded = new ArrayList<>();
 
     private boolean back;
-    private volatile long completeNanos;
 
     Upgrading(FaultEnvironment environment, InjectionRequest request) {
       super(environment, request);
@@ -162,12 +161,6 @@ public final class UpgradeFault extends ProcessFault {
       return environment.targets().stream()
           .map(TargetNode.class::cast)
           .filter(other -> other.member().group().equals(node.member().group()));
-    }
-
-    /** The other version gets load for as long as was planned. */
-    @Override
-    public long completeNanos() {
-      return completeNanos;
     }
 
     private String message(FaultException failed) {

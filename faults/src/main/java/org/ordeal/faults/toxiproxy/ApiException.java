@@ -14,14 +14,6 @@ final class ApiException extends Exception {
     return new ApiException(400, "bad request body: " + reason);
   }
 
-  static ApiException missingField(String field) {
-    return new ApiException(400, "missing required field: " + field);
-  }
-
-  static ApiException invalidStream() {
-    return new ApiException(400, "stream was invalid, can be either upstream or downstream");
-  }
-
   /** A failure of the network: the Go server has no status of its own for these. */
   static ApiException internal(String message) {
     return new ApiException(500, message);

@@ -95,9 +95,7 @@ final class Connection {
   /** Tries the addresses of the upstream one after the other. */
   private void dial(InetAddress[] addresses, int port, int index) {
     if (aborted || !client.isOpen() || index == addresses.length) {
-      EventLoops.close(client);
-      abandonLinks();
-      proxy.forget(this);
+      abort();
       return;
     }
     Relay relay = new Relay(Direction.DOWNSTREAM);
@@ -130,9 +128,7 @@ final class Connection {
 
   private void link(Channel opened) {
     if (aborted || !client.isOpen()) {
-      EventLoops.close(opened);
-      EventLoops.close(client);
-      abandonLinks();
+      abort();
       return;
     }
     ToxicLink newUp = newLink(client, opened, Direction.UPSTREAM);

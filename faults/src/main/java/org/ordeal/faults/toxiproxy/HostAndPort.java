@@ -1,12 +1,15 @@
 package org.ordeal.faults.toxiproxy;
 
 import io.netty.util.NetUtil;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A {@code host:port} in a request, such as {@code [::1]:80} or {@code :80}.
@@ -49,15 +52,10 @@ record HostAndPort(String host, int port) {
    */
   InetSocketAddress toListen() throws ApiException {
     InetAddress[] all = lookUp();
-    if (all.length == 0) {
-      return new InetSocketAddress(port);
-    }
-    for (InetAddress candidate : all) {
-      if (candidate instanceof java.net.Inet4Address) {
-        return new InetSocketAddress(candidate, port);
-      }
-    }
-    return new InetSocketAddress(all[0], port);
+    return Stream.of(all)
+        .min(Comparator.comparing(one -> one instanceof Inet6Address))
+        .map(one -> new InetSocketAddress(one, port))
+        .orElseGet(() -> new InetSocketAddress(port));
   }
 
   /** Returns this address with its host looked up. */

@@ -55,7 +55,8 @@ final class RequestBodies {
   static ProxyInput newProxy(JsonNode body) throws ApiException {
     ProxyInput input = proxy(body, ProxyInput.DEFAULTS);
     if (input.name().isEmpty() || input.upstream().isEmpty()) {
-      throw ApiException.missingField(input.name().isEmpty() ? "name" : "upstream");
+      String field = input.name().isEmpty() ? "name" : "upstream";
+      throw new ApiException(400, "missing required field: " + field);
     }
     return input;
   }

@@ -47,7 +47,8 @@ final class ToxicCollection {
 
   synchronized Toxic add(JsonNode body) throws ApiException {
     String stream = RequestBodies.text(body, "stream", Direction.DOWNSTREAM.label());
-    Direction direction = Direction.parse(stream).orElseThrow(ApiException::invalidStream);
+    String invalid = "stream was invalid, can be either upstream or downstream";
+    Direction direction = Direction.parse(stream).orElseThrow(() -> new ApiException(400, invalid));
     String label = RequestBodies.text(body, "type", "");
     ToxicType type =
         ToxicType.parse(label).orElseThrow(() -> new ApiException(400, "invalid toxic type"));

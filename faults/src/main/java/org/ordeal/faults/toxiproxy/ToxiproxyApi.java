@@ -10,8 +10,8 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import org.ordeal.faults.toxiproxy.RequestBodies.ProxyInput;
 import org.ordeal.faults.toxiproxy.link.Toxic;
@@ -202,14 +202,12 @@ record ToxiproxyApi(ProxyCollection proxies) {
 
   /** A path without empty, {@code .} and {@code ..} parts, as Go's routers want it. */
   private static String clean(String path) {
-    List<String> kept = new ArrayList<>();
+    Deque<String> kept = new ArrayDeque<>();
     for (String part : path.split("/")) {
-      if (part.equals("..")) {
-        if (!kept.isEmpty()) {
-          kept.removeLast();
-        }
-      } else if (!part.isEmpty() && !part.equals(".")) {
-        kept.add(part);
+      switch (part) {
+        case "", "." -> {}
+        case ".." -> kept.pollLast();
+        default -> kept.add(part);
       }
     }
     String clean = "/" + String.join("/", kept);

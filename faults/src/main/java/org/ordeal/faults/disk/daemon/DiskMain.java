@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.faults.disk.FuseProbe;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.FuseSupport.Mechanism;
 import org.ordeal.faults.disk.libc.Libc;
@@ -49,7 +48,7 @@ public final class DiskMain {
     Libc.setsid();
     Libc.umask(0);
     boolean direct = support.mechanism() == Mechanism.MOUNT && !byHelper;
-    System.exit(serve(port, direct ? null : FuseProbe.helper()));
+    System.exit(serve(port, direct ? null : FuseSupport.helper()));
   }
 
   private static int serve(int port, @Nullable Path helper) throws InterruptedException {

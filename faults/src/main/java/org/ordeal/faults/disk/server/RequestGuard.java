@@ -14,6 +14,8 @@ import org.ordeal.faults.disk.control.ControlSecret;
  * <p>The secret keeps other accounts out. A browser cannot know it either; {@code Host}, {@code
  * Origin} and the content type are checked all the same, so that a page that learns it, by whatever
  * mistake, is still refused.
+ *
+ * @param port at which the server listens on loopback
  */
 record RequestGuard(ControlSecret secret, int port) {
   private static final int UNAUTHORIZED = 401;
@@ -22,12 +24,6 @@ record RequestGuard(ControlSecret secret, int port) {
 
   /** Reason for which a request is refused, with its HTTP status. */
   record HttpRefusal(int status, String reason) {}
-
-  /**
-   * A guard of one port.
-   *
-   * @param port at which the server listens on loopback
-   */
 
   /** Returns why a request is refused, or null if it may be served. Does not read its body. */
   @Nullable HttpRefusal check(HttpExchange exchange) {

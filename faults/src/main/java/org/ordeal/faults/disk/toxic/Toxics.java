@@ -1,6 +1,5 @@
 package org.ordeal.faults.disk.toxic;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.ToxicEvidence;
@@ -55,11 +55,9 @@ public final class Toxics {
    * @throws IllegalArgumentException if it is malformed or its name is taken
    */
   public synchronized void add(DiskToxic toxic) {
-    for (ActiveToxic one : active) {
-      if (one.spec.name().equals(toxic.name())) {
-        throw new IllegalArgumentException(
-            "Disk " + disk + " has a fault named " + toxic.name() + " already.");
-      }
+    if (list().stream().map(DiskToxic::name).anyMatch(toxic.name()::equals)) {
+      throw new IllegalArgumentException(
+          "Disk " + disk + " has a fault named " + toxic.name() + " already.");
     }
     active.add(new ActiveToxic(toxic));
   }
@@ -89,10 +87,7 @@ public final class Toxics {
 
   /** Returns the evidence of all faults, removed ones first. */
   public List<ToxicEvidence> evidence() {
-    List<ToxicEvidence> all = new ArrayList<>();
-    removed.forEach(t -> all.add(t.evidence()));
-    active.forEach(t -> all.add(t.evidence()));
-    return all;
+    return Stream.concat(removed.stream(), active.stream()).map(ActiveToxic::evidence).toList();
   }
 
   /** The active faults. */

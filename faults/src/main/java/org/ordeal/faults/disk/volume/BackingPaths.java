@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
-import org.ordeal.faults.disk.FuseProbe;
+import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
@@ -33,7 +33,7 @@ final class BackingPaths {
 
   BackingPaths(String root) throws IOException {
     this.root = root;
-    this.capabilities = FuseProbe.capabilities();
+    this.capabilities = FuseSupport.capabilities();
   }
 
   /** Returns whether this process may give files to others. */

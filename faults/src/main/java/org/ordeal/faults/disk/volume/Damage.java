@@ -278,9 +278,8 @@ public final class Damage {
       check(Libc.ftruncate(target, 0), to);
       check(Libc.ftruncate(target, stat.size()), to);
       MemorySegment buffer = arena.allocate(COPY);
-      for (long at = Libc.lseek(source, 0, Libc.SEEK_DATA); at >= 0 && at < stat.size(); ) {
-        long hole = Libc.lseek(source, at, Libc.SEEK_HOLE);
-        while (at < hole) {
+      for (long[] extent : extents(source, stat.size())) {
+        for (long at = extent[0], hole = extent[1]; at < hole; ) {
           long read = check(Libc.pread(source, buffer, Math.min(COPY, hole - at), at), from);
           if (read == 0) {
             return;
@@ -288,7 +287,6 @@ public final class Damage {
           check(Libc.pwrite(target, buffer, read, at), to);
           at += read;
         }
-        at = Libc.lseek(source, hole, Libc.SEEK_DATA);
       }
     } finally {
       Libc.close(source);

@@ -39,7 +39,7 @@ final class BandwidthBehaviour extends StageBehaviour {
       return;
     }
     if (owedNanos <= 0) {
-      sendRest();
+      emitHeld();
       return;
     }
     long start = System.nanoTime();
@@ -49,7 +49,7 @@ final class BandwidthBehaviour extends StageBehaviour {
         () -> {
           // Timers are late; what this one was late is taken off the next wait.
           owedNanos -= System.nanoTime() - start;
-          sendRest();
+          emitHeld();
         });
   }
 
@@ -61,12 +61,5 @@ final class BandwidthBehaviour extends StageBehaviour {
     stage.emit(chunk.split(portion));
     owedNanos -= TimeUnit.MILLISECONDS.toNanos(PORTION_MILLIS);
     proceed();
-  }
-
-  private void sendRest() {
-    Chunk chunk = takeHeld();
-    if (chunk != null) {
-      stage.emit(chunk);
-    }
   }
 }

@@ -13,16 +13,12 @@ final class LimitDataBehaviour extends StageBehaviour {
   void onChunk(Chunk chunk) {
     long left = Math.max(0, limit - stage.bytesPassed());
     int size = (int) Math.min(left, chunk.size());
-    if (size == chunk.size()) {
+    if (size > 0) {
       stage.countPassed(size);
-      stage.emit(chunk);
-    } else {
-      if (size > 0) {
-        stage.countPassed(size);
-        stage.emit(chunk.split(size));
-      }
-      stage.drop(chunk);
+      stage.emit(chunk.split(size));
     }
+    stage.link.drop(chunk); // what is left of it
+
     if (stage.bytesPassed() >= limit) {
       stage.close();
     }

@@ -18,7 +18,7 @@ final class ResetPeerBehaviour extends StageBehaviour {
 
   @Override
   void onChunk(Chunk chunk) {
-    stage.drop(chunk);
+    stage.link.drop(chunk);
     onEnd();
   }
 

@@ -44,7 +44,7 @@ final class SlicerBehaviour extends StageBehaviour {
     boolean waits = delayMicros > 0 && !parts.isEmpty();
     for (int sent = 0; sent < BURST && !parts.isEmpty(); sent++) {
       stage.emit(chunk.split(nextPiece()));
-      stage.flush();
+      stage.link.flushAndReadOn();
       if (held() == null) {
         return; // the flush found the connection broken, and the link was abandoned
       }

@@ -1,5 +1,6 @@
 package org.ordeal.faults.toxiproxy.link;
 
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ class StageBehaviour {
     Chunk last = takeHeld();
     if (last != null) {
       stage.emit(last);
-      stage.flush();
+      stage.link.flushAndReadOn();
     }
     return true;
   }
@@ -59,7 +60,7 @@ class StageBehaviour {
     cancel();
     Chunk last = takeHeld();
     if (last != null) {
-      stage.drop(last);
+      stage.link.drop(last);
     }
   }
 
@@ -84,7 +85,7 @@ class StageBehaviour {
   final void waitFor(long delay, TimeUnit unit, Runnable task) {
     busy = true;
     timer =
-        stage.after(
+        stage.link.schedule(
             delay,
             unit,
             () -> {
@@ -92,14 +93,14 @@ class StageBehaviour {
               timer = null;
               task.run();
               stage.work();
-              stage.flush();
+              stage.link.flushAndReadOn();
             });
   }
 
   /** Sets a timer without being busy; replaces the one before. */
   final void alarm(long delay, TimeUnit unit, Runnable task) {
     cancel();
-    timer = stage.after(delay, unit, task);
+    timer = stage.link.schedule(delay, unit, task);
   }
 
   final void hold(Chunk chunk) {
@@ -114,5 +115,10 @@ class StageBehaviour {
     Chunk chunk = held;
     held = null;
     return chunk;
+  }
+
+  /** Passes on the held chunk, if there is one. */
+  final void emitHeld() {
+    Optional.ofNullable(takeHeld()).ifPresent(stage::emit);
   }
 }

@@ -24,7 +24,7 @@ final class TimeoutBehaviour extends StageBehaviour {
 
   @Override
   void onChunk(Chunk chunk) {
-    stage.drop(chunk);
+    stage.link.drop(chunk);
     start();
   }
 }

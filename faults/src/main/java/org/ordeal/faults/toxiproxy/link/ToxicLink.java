@@ -192,7 +192,7 @@ public final class ToxicLink implements ChunkSink {
     return false;
   }
 
-  Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
+  Future<?> schedule(long delay, TimeUnit unit, Runnable task) {
     return source.eventLoop().schedule(task, delay, unit);
   }
 
@@ -245,12 +245,7 @@ public final class ToxicLink implements ChunkSink {
   }
 
   private int find(Toxic toxic) {
-    for (int i = 0; i < stages.size(); i++) {
-      if (stages.get(i).toxic() == toxic) {
-        return i;
-      }
-    }
-    return -1;
+    return stages.stream().map(ToxicStage::toxic).toList().indexOf(toxic);
   }
 
   /** Drops whatever is held, for good. */

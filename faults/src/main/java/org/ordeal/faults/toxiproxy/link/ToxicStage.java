@@ -1,8 +1,6 @@
 package org.ordeal.faults.toxiproxy.link;
 
 import java.util.ArrayDeque;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /**
  * One toxic on one link: an inbox, and a {@link StageBehaviour} that works through it.
@@ -13,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ToxicStage implements ChunkSink {
   private final Toxic toxic;
-  private final ToxicLink link;
+  final ToxicLink link;
   private final ArrayDeque<Chunk> inbox = new ArrayDeque<>();
   private ChunkSink next;
   private StageBehaviour behaviour;
@@ -91,15 +89,6 @@ final class ToxicStage implements ChunkSink {
     next.offer(chunk);
   }
 
-  void drop(Chunk chunk) {
-    link.drop(chunk);
-  }
-
-  /** Sends what was emitted, without waiting for more; then reads on if there is room again. */
-  void flush() {
-    link.flushAndReadOn();
-  }
-
   /** Ends the stream: what is still in the inbox is dropped. */
   void close() {
     if (!closed) {
@@ -169,10 +158,5 @@ final class ToxicStage implements ChunkSink {
 
   void countPassed(long bytes) {
     bytesPassed += bytes;
-  }
-
-  /** Calls {@code task} on the link's event loop after a delay. */
-  Future<?> after(long delay, TimeUnit unit, Runnable task) {
-    return link.schedule(task, delay, unit);
   }
 }

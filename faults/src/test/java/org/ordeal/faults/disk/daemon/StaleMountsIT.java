@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.disk.DiskOptions;
-import org.ordeal.faults.disk.FuseProbe;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.Unmounting;
 import org.ordeal.faults.disk.daemon.StaleMounts.StaleMount;
@@ -50,7 +49,7 @@ class StaleMountsIT {
     Process ended = new ProcessBuilder("true").start();
     assertThat(ended.waitFor()).isZero();
     nobody = ended.pid();
-    helper = support.mechanism() == FuseSupport.Mechanism.MOUNT ? null : FuseProbe.helper();
+    helper = support.mechanism() == FuseSupport.Mechanism.MOUNT ? null : FuseSupport.helper();
   }
 
   @AfterEach
