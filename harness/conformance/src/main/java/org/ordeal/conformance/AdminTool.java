@@ -1,13 +1,11 @@
 package org.ordeal.conformance;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.Machine;
@@ -23,7 +21,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private @Nullable AdminProcess session;
 
-  private record AdminProcess(Process process, BufferedReader out, PrintWriter in, Path home) {}
+  private record AdminProcess(Process process, Path home) {}
 
   AdminTool(Target target) {
     this.target = target;
@@ -39,12 +37,14 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
         running = start();
         session = running;
       }
-      running.in().println(commandLine);
+      var out = running.process().inputReader(StandardCharsets.UTF_8);
+      new PrintWriter(running.process().outputWriter(StandardCharsets.UTF_8), true)
+          .println(commandLine);
       StringBuilder printed = new StringBuilder();
-      String line = running.out().readLine();
+      String line = out.readLine();
       while (line != null && !line.equals(AdminProgram.END)) {
         printed.append(line).append('\n');
-        line = running.out().readLine();
+        line = out.readLine();
       }
       return line == null ? printed.append("mqadmin has ended").toString() : printed.toString();
     } catch (IOException e) {
@@ -59,25 +59,20 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
     Path hosts = Files.writeString(home.resolve("hosts"), hosts());
     Process process =
         new ProcessBuilder(
-                List.of(
-                    Machine.java(),
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Xmx128m",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "-Duser.home=" + home, // the tool's logs go there
-                    "-Djdk.net.hosts.file=" + hosts,
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    AdminProgram.class.getName()))
+                Machine.java(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx128m",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Duser.home=" + home, // the tool's logs go there
+                "-Djdk.net.hosts.file=" + hosts,
+                "-cp",
+                System.getProperty("java.class.path"),
+                AdminProgram.class.getName())
             .redirectError(home.resolve("errors").toFile())
             .start();
-    return new AdminProcess(
-        process,
-        process.inputReader(StandardCharsets.UTF_8),
-        new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8),
-        home);
+    return new AdminProcess(process, home);
   }
 
   /** Maps host names: the broker's name may resolve only inside its cluster. */

@@ -3,6 +3,7 @@ package org.ordeal.history;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The operations of one history, from first to last, once. Not thread-safe.
@@ -23,24 +24,11 @@ public interface OperationStream extends Iterator<Operation>, AutoCloseable {
 
   /** Returns a stream of lines that are in memory. */
   static OperationStream of(Iterator<Operation> lines, Optional<String> truncated) {
-    return new OperationStream() {
-      @Override
-      public boolean hasNext() {
-        return lines.hasNext();
-      }
+    return new MappedLines(lines, line -> line, () -> truncated, () -> {});
+  }
 
-      @Override
-      public Operation next() {
-        return lines.next();
-      }
-
-      @Override
-      public Optional<String> truncated() {
-        return truncated;
-      }
-
-      @Override
-      public void close() {}
-    };
+  /** Returns these lines, each changed. Closing the result closes this stream. */
+  default OperationStream map(UnaryOperator<Operation> mapping) {
+    return new MappedLines(this, mapping, this::truncated, this::close);
   }
 }

@@ -121,62 +121,45 @@ public final class ClientNode implements AutoCloseable {
   /** Carries out one request, as if it had come over the control connection. */
   public Reply handle(Request request) {
     try {
-      return switch (request) {
-        case Request.Hello() -> new Reply.Done();
+      Reply reply = new Reply.Done();
+      switch (request) {
+        case Request.Hello() -> {}
         case Request.CreateTopics setup -> {
           ClientProgram program = program(setup.workload());
 
           topics.create(setup.layout(), program.consumerGroups(), setup.timeoutMillis());
           program.setUp(setup);
-          yield new Reply.Done();
         }
         case Request.Probe probe ->
-            topics.probe(probe.groups(), Duration.ofMillis(probe.timeoutMillis()));
+            reply = topics.probe(probe.groups(), Duration.ofMillis(probe.timeoutMillis()));
         case Request.Load wanted -> startLoad(wanted);
         case Request.WarmUp warmUp -> startWarmUp(warmUp.load());
-        case Request.GetProgress() -> running().progress();
-        case Request.Stop stop -> stopLoad(stop.graceMillis());
-        case Request.Hold hold -> {
-          running().hold(hold.held());
-          yield new Reply.Done();
-        }
-        case Request.SetRate rate -> {
-          running().setRate(rate.perSecond());
-          yield new Reply.Done();
-        }
-        case Request.Sweep() -> {
-          running().sweep();
-          yield new Reply.Done();
-        }
+        case Request.GetProgress() -> reply = running().progress();
+        case Request.Stop stop -> reply = stopLoad(stop.graceMillis());
+        case Request.Hold hold -> running().hold(hold.held());
+        case Request.SetRate rate -> running().setRate(rate.perSecond());
+        case Request.Sweep() -> running().sweep();
         case RoundRead roundRead ->
-            new FinalReader(wire, recorder, topics, marks.next(roundRead.old()))
-                .finalRead(roundRead.finalRead());
-        case Request.BeforeHold before -> {
-          program(HoldTrial.NAME).beforeHold(before);
-          yield new Reply.Done();
-        }
-        case Request.DuringHold during -> {
-          program(HoldTrial.NAME).duringHold(during);
-          yield new Reply.Done();
-        }
+            reply =
+                new FinalReader(wire, recorder, topics, marks.next(roundRead.old()))
+                    .finalRead(roundRead.finalRead());
+        case Request.BeforeHold before -> program(HoldTrial.NAME).beforeHold(before);
+        case Request.DuringHold during -> program(HoldTrial.NAME).duringHold(during);
         case Request.Follow follow -> follow(follow.layout());
         case FinalRead finalRead -> {
           endFollowing();
           program(finalRead.workload()).settle(finalRead);
-          yield new FinalReader(wire, recorder, topics, null).finalRead(finalRead);
+          reply = new FinalReader(wire, recorder, topics, null).finalRead(finalRead);
         }
-        case Request.Inspect inspect -> inspect(inspect);
+        case Request.Inspect inspect -> reply = inspect(inspect);
         case Request.EndLoad() -> {
           endLoad();
           running.values().forEach(ClientProgram::close);
           running.clear();
-          yield new Reply.Done();
         }
-        case Request.Shutdown() -> {
-          shutdown.countDown();
-          yield new Reply.Done();
-        }
-      };
+        case Request.Shutdown() -> shutdown.countDown();
+      }
+      return reply;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Reply.Failed("Interrupted while it carried out " + request + ".");
@@ -208,11 +191,10 @@ public final class ClientNode implements AutoCloseable {
     }
   }
 
-  private synchronized Reply follow(Layout layout) {
+  private synchronized void follow(Layout layout) {
     Operations operations = new Operations(environment(), MessageSizes.exactly(1), POLL_MILLIS);
     following =
         Readers.ofQueues(recorder, layout.queues(), queue -> QueueFollower.of(operations, queue));
-    return new Reply.Done();
   }
 
   private synchronized void endFollowing() {
@@ -233,13 +215,12 @@ public final class ClientNode implements AutoCloseable {
     return programs.program(workload, new ClientEnvironment(config, to, sender, wire, leaders));
   }
 
-  private synchronized Reply startLoad(Request.Load wanted) throws Exception {
+  private synchronized void startLoad(Request.Load wanted) throws Exception {
     endLoad();
     if (wanted.options().get(Request.Load.LONG_TIMEOUT) instanceof Number millis) {
       sender.addLongTimeout(millis.longValue());
     }
     load = LoadGenerator.start(recorder, wanted, traffic(wanted, program(wanted.workload())));
-    return new Reply.Done();
   }
 
   private Traffic traffic(Request.Load wanted, ClientProgram program) throws Exception {
@@ -248,7 +229,7 @@ public final class ClientNode implements AutoCloseable {
   }
 
   /** Records as a load does, since that is a part of its cost, but to a directory of its own. */
-  private synchronized Reply startWarmUp(Request.Load wanted) throws Exception {
+  private synchronized void startWarmUp(Request.Load wanted) throws Exception {
     endLoad();
     Recorder apart =
         Recorder.open(
@@ -260,7 +241,6 @@ public final class ClientNode implements AutoCloseable {
     ClientProgram program = program(wanted.workload(), apart);
     running.put(WARM_UP, program);
     load = LoadGenerator.startWarmUp(apart, wanted, traffic(wanted, program));
-    return new Reply.Done();
   }
 
   private Reply stopLoad(long graceMillis) throws InterruptedException, IOException {

@@ -326,11 +326,9 @@ final class FinalReader {
 
   /** Returns messages as a history has them: {@code [offset, value]} each. */
   static List<Object> pairs(List<MessageExt> messages, Layout.Queue queue) {
-    List<Object> pairs = new ArrayList<>();
-    for (MessageExt message : messages) {
-      pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
-    }
-    return pairs;
+    return messages.stream()
+        .<Object>map(one -> List.of(one.getQueueOffset(), WholeMessage.read(one, queue)))
+        .toList();
   }
 
   private static NodeRead aborted(ServingNode node, String reason) {

@@ -3,6 +3,7 @@ package org.ordeal.workloads.client;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.Message;
@@ -167,11 +168,8 @@ public record Operations(ClientEnvironment environment, MessageSizes sizes, long
    */
   public long pollAnyReplica(RecordedProcess process, Layout.Queue queue, long offset)
       throws InterruptedException {
-    String master = environment.leaders().of(queue.group());
     Set<String> replicas = new LinkedHashSet<>();
-    if (master != null) {
-      replicas.add(master);
-    }
+    Optional.ofNullable(environment.leaders().of(queue.group())).ifPresent(replicas::add);
     replicas.addAll(environment.leaders().replicas(queue.group()));
     for (String replica : replicas) {
       long next =

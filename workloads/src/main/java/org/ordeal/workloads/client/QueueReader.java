@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
@@ -138,12 +139,7 @@ public final class QueueReader {
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case RemotingException remote -> throw remote;
-        case MQBrokerException refused -> throw refused;
-        case InterruptedException ended -> throw ended;
-        case null, default -> throw new IllegalStateException("A pull failed.", e.getCause());
-      }
+      return ExceptionUtils.rethrow(e.getCause()); // A pull throws only what is declared here.
     }
   }
 }

@@ -21,7 +21,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * other keeps asking. A lock that a broker forgets then shows at once; real consumers show it only
  * if both happen to work at the same moment. For one thread.
  */
-public final class LockRivals {
+public record LockRivals(ClientEnvironment environment, Layout.Queue queue, long timeoutMillis) {
 
   private static final String HOLDER = "holder";
   private static final String RIVAL = "rival";
@@ -40,21 +40,13 @@ public final class LockRivals {
     NONE
   }
 
-  private final ClientEnvironment environment;
-  private final Layout.Queue queue;
-  private final String group;
-  private final long timeoutMillis;
-
   /** Makes the rivals of a client node; those of other nodes are in other groups. */
   public LockRivals(ClientEnvironment environment, Layout.Queue queue) {
     this(environment, queue, TIMEOUT_MILLIS);
   }
 
-  LockRivals(ClientEnvironment environment, Layout.Queue queue, long timeoutMillis) {
-    this.timeoutMillis = timeoutMillis;
-    this.environment = environment;
-    this.queue = queue;
-    this.group = "ordeal-locks-" + environment.config().name();
+  private String group() {
+    return "ordeal-locks-" + environment.config().name();
   }
 
   /** Asks and records until the thread is interrupted. */
@@ -99,7 +91,7 @@ public final class LockRivals {
       return LockAnswer.NONE;
     }
     String node = ClientEnvironment.nodeAt(master);
-    process.invoke(f, queue.key(), node, List.of(group, owner));
+    process.invoke(f, queue.key(), node, List.of(group(), owner));
     try {
       boolean locks = f.equals(DeliveryOperations.LOCK);
       RemotingCommand response =
@@ -120,7 +112,7 @@ public final class LockRivals {
   /** Makes a request to lock or to unlock; their bodies are alike. */
   private RemotingCommand request(boolean locks, String owner) {
     LockBatchRequestBody body = new LockBatchRequestBody();
-    body.setConsumerGroup(group);
+    body.setConsumerGroup(group());
     body.setClientId(owner);
     body.getMqSet().add(wanted());
     RemotingCommand request =

@@ -33,9 +33,9 @@ final class MessageAccounts {
   /** The numbers of undecided acknowledged messages, by reason. */
   final Map<String, Long> undecided = new TreeMap<>();
 
-  private record MissingSend(TrackedMessage message, SendOp send, long offset, AnomalyKind kind) {}
+  /** The reports of missing messages, which wait until all are classified. */
+  private final List<Runnable> missing = new ArrayList<>();
 
-  private final List<MissingSend> missing = new ArrayList<>();
   private final LogPass pass;
   private final AnomalyCollector anomalies;
 
@@ -149,7 +149,7 @@ final class MessageAccounts {
     message.fate = message.resent() ? null : found;
     if (found == MessageClass.LOST || found == MessageClass.UNREADABLE) {
       AnomalyKind kind = found == MessageClass.LOST ? LOST : AnomalyKind.UNREADABLE;
-      missing.add(new MissingSend(message, send, offset, send.ok() ? kind : CONSUMED_THEN_LOST));
+      missing.add(() -> report(message, send, offset, send.ok() ? kind : CONSUMED_THEN_LOST));
     } else if (send.ok()) {
       ObligationStatus status = ObligationStatus.SATISFIED;
       if (found == MessageClass.EXPIRED) {
@@ -184,7 +184,7 @@ final class MessageAccounts {
    * when each was missed.
    */
   void report() {
-    missing.forEach(one -> report(one.message, one.send, one.offset, one.kind));
+    missing.forEach(Runnable::run);
   }
 
   private void report(TrackedMessage message, SendOp send, long offset, AnomalyKind kind) {

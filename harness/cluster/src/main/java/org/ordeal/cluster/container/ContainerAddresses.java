@@ -12,7 +12,7 @@ import org.ordeal.faults.PlannedNode;
  *
  * <p>Block b takes 172.28.(4 b).0 to 172.28.(4 b + 3).255, so there are 64 blocks.
  */
-final class ContainerAddresses implements Addresses {
+record ContainerAddresses(int block, ClusterSpec spec) implements Addresses {
   /** Number of blocks. */
   static final int BLOCKS = 64;
 
@@ -24,14 +24,6 @@ final class ContainerAddresses implements Addresses {
   private static final int TOXIPROXY_HOST = 2;
   private static final int NODE_HOST = 3;
   private static final int PORTS_PER_NODE = 100;
-
-  private final int block;
-  private final List<PlannedNode> members;
-
-  ContainerAddresses(int block, ClusterSpec spec) {
-    this.block = block;
-    this.members = spec.members();
-  }
 
   /** Returns whether one of some numeric addresses lies in a block. */
   static boolean isTaken(int block, List<String> addresses) {
@@ -58,7 +50,7 @@ final class ContainerAddresses implements Addresses {
 
   @Override
   public int bound(PlannedNode node, Port port) {
-    return port.number() + PORTS_PER_NODE * (1 + members.indexOf(node));
+    return port.number() + PORTS_PER_NODE * (1 + spec.members().indexOf(node));
   }
 
   @Override
@@ -77,7 +69,7 @@ final class ContainerAddresses implements Addresses {
   }
 
   private String address(PlannedNode node, int host) {
-    int index = members.indexOf(node);
+    int index = spec.members().indexOf(node);
     if (index < 0 || index >= NETWORKS_PER_BLOCK) {
       throw new IllegalArgumentException("No network is set aside for " + node.name() + ".");
     }

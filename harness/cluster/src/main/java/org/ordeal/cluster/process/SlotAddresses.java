@@ -10,22 +10,12 @@ import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.faults.PlannedNode;
 
 /** The addresses of a cluster in a slot, as {@link org.ordeal.cluster.process} draws them. */
-final class SlotAddresses implements Addresses {
+record SlotAddresses(int slot, ClusterSpec spec, Path directory) implements Addresses {
 
   private static final int UNIQUE_BASE = 11_000;
   private static final int UNIQUE_PER_BROKER = 4;
   private static final int UNIQUE_PER_SLOT =
       ClusterSpec.MAX_BROKERS * UNIQUE_PER_BROKER + ClusterSpec.MAX_NAME_SERVERS;
-
-  private final int slot;
-  private final List<PlannedNode> members;
-  private final Path directory;
-
-  SlotAddresses(int slot, ClusterSpec spec, Path directory) {
-    this.slot = slot;
-    this.members = spec.members();
-    this.directory = directory;
-  }
 
   @Override
   public String bindAddress(PlannedNode node) {
@@ -82,7 +72,7 @@ final class SlotAddresses implements Addresses {
 
   /** Returns where {@code from} sees {@code to}: the address that its proxies listen on. */
   String viewAddress(PlannedNode from, PlannedNode to, int generation) {
-    int view = 1 + members.indexOf(from) + 80 * (generation / 2);
+    int view = 1 + spec.members().indexOf(from) + 80 * (generation / 2);
     return "127.%d.%d.%d".formatted(slot, view, host(to) + 128 * (generation % 2));
   }
 

@@ -32,7 +32,6 @@ import org.ordeal.faults.disk.volume.Volume;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.runner.run.Progress;
 
 /** Searches the record of a synced log, one unsynced write to it, and an unsynced new file. */
 class SearchTest {
@@ -75,7 +74,7 @@ class SearchTest {
         recorder,
         Duration.ofHours(1),
         1,
-        Progress.silent());
+        _ -> {});
   }
 
   @Test

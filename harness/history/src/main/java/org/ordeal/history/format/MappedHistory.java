@@ -1,7 +1,6 @@
 package org.ordeal.history.format;
 
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -24,29 +23,7 @@ public record MappedHistory(HistorySource origin, Supplier<UnaryOperator<Operati
 
   @Override
   public OperationStream open() throws IOException {
-    UnaryOperator<Operation> mapping = mappings.get();
-    OperationStream lines = origin.open();
-    return new OperationStream() {
-      @Override
-      public boolean hasNext() {
-        return lines.hasNext();
-      }
-
-      @Override
-      public Operation next() {
-        return mapping.apply(lines.next());
-      }
-
-      @Override
-      public Optional<String> truncated() {
-        return lines.truncated();
-      }
-
-      @Override
-      public void close() throws IOException {
-        lines.close();
-      }
-    };
+    return origin.open().map(mappings.get());
   }
 
   /**

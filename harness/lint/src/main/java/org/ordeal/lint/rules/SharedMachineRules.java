@@ -1,5 +1,7 @@
 package org.ordeal.lint.rules;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.LintIssue.Severity;
@@ -200,11 +203,8 @@ final class SharedMachineRules implements Rule {
 
   /** Returns the directories of a commit log; there may be several, separated by commas. */
   private static Set<String> commitLogs(PropertyLines file) {
-    Set<String> directories = new TreeSet<>();
-    for (String path : file.value("storePathCommitLog", root(file) + "/commitlog").split(",")) {
-      directories.add(normal(path));
-    }
-    return directories;
+    String paths = file.value("storePathCommitLog", root(file) + "/commitlog");
+    return Stream.of(paths.split(",")).map(SharedMachineRules::normal).collect(toSet());
   }
 
   private static String normal(String path) {

@@ -17,6 +17,7 @@ import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeState;
 import org.ordeal.live.manual.ClusterState.NodeLink;
 import org.ordeal.live.manual.ClusterState.NodeView;
+import org.ordeal.runner.clock.RepeatedTask;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.nemesis.RoleWatch;
@@ -35,8 +36,7 @@ final class StateSampler implements AutoCloseable {
   private final Supplier<List<FaultStatus>> faults;
   private final RoleHistory history;
   private final RoleWatch roles;
-  private final RunClock clock = RunClock.startingNow();
-  private volatile boolean closed;
+  private final RepeatedTask links;
   private volatile List<NodeLink> connections;
   private final SendStatistics sent;
 
@@ -47,6 +47,7 @@ final class StateSampler implements AutoCloseable {
    * @param sent the page's own sends
    */
   StateSampler(RunningCluster cluster, Supplier<List<FaultStatus>> faults, SendStatistics sent) {
+    RunClock clock = RunClock.startingNow();
     this.sent = sent;
     this.cluster = cluster;
     this.faults = faults;
@@ -58,17 +59,7 @@ final class StateSampler implements AutoCloseable {
             clock,
             () -> ROLES_INTERVAL,
             (_, known) -> cluster.groups().forEach(group -> history.note(known, group, now())));
-    clock.start(
-        "sample-links",
-        () -> {
-          do {
-            try {
-              sampleLinks();
-            } catch (RuntimeException unanswered) {
-              // Probably because of a fault: the next attempt may succeed.
-            }
-          } while (!clock.await(() -> closed, clock.nanos() + SAMPLE_INTERVAL.toNanos()));
-        });
+    this.links = new RepeatedTask(clock, "sample-links", () -> SAMPLE_INTERVAL, this::sampleLinks);
   }
 
   /** Returns each pair of nodes that has links. */
@@ -162,8 +153,7 @@ final class StateSampler implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
-    clock.signal();
+    links.close();
     roles.close();
   }
 }

@@ -22,7 +22,6 @@ import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.clock.SimulatedClock;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
-import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.verdict.Judge;
 
@@ -107,7 +106,7 @@ abstract class AuditFixture {
 
   RunOutcome audit(Runnable beforeTheDrain, AuditRequest request) throws Exception {
     cluster.beforeTheDrain = beforeTheDrain;
-    return new Audit(request, Progress.silent(), new Interruption(), clock)
+    return new Audit(request, _ -> {}, new Interruption(), clock)
         .execute(AuditedBrokers.of(request, context()));
   }
 
@@ -124,7 +123,7 @@ abstract class AuditFixture {
         (directory, access, processes, origin) ->
             new FakeAuditClient(cluster, directory, processes, origin).client(),
         FaultCatalogue.ofClassPath().traits(),
-        Progress.silent(),
+        _ -> {},
         new Interruption(),
         clock);
   }

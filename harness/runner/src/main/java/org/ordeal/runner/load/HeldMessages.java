@@ -1,9 +1,5 @@
 package org.ordeal.runner.load;
 
-import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toSet;
-
-import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,16 +56,13 @@ final class HeldMessages {
       History history = History.of(HistoryMerge.open(clients, events.iterator()));
       Duration waited = Duration.ofNanos(begun - start);
       long ofGroups = mayCome(GroupsCheck.awaited(history), dropped, waited);
-      Set<String> hopeless = Sets.union(dropped, overtaken(history, timeout));
-      long left = ofGroups + mayCome(awaited(history), hopeless, waited);
+      long left = ofGroups + mayCome(awaited(history), dropped, waited);
       long now = System.nanoTime();
       took = now - begun;
       long limit =
           Math.max(
               timeout.toNanos(), (ofGroups > 0 ? Stalls.GROUP_TIMEOUT : MIN_TIMEOUT).toNanos());
-      boolean skewed =
-          now - start < FinalRead.MAX_TIMEOUTS * limit
-              && hadWrongClock(history, lastNanos(history));
+      boolean skewed = now - start < FinalRead.MAX_TIMEOUTS * limit && hasWrongClock(history);
       changed = left == before && !skewed ? changed : now;
       before = left;
       if (now - changed > limit) {
@@ -110,30 +103,8 @@ final class HeldMessages {
         .count();
   }
 
-  /**
-   * Returns the unseen timers that have had the whole timeout since a later one of their queue
-   * came.
-   */
-  static Set<String> overtaken(History history, Duration timeout) {
-    long since = lastNanos(history) - timeout.toNanos();
-    var timers = history.ok(SendOp.class).filter(send -> send.delayMillis() % 1_000 > 0).toList();
-    Map<String, Long> passed =
-        timers.stream()
-            .filter(send -> history.sightings(send.message()).anyMatch(at -> at.endNanos() < since))
-            .collect(toMap(SendOp::key, SendOp::startNanos, Math::max));
-    return timers.stream()
-        .filter(send -> send.dueNanos() < passed.getOrDefault(send.key(), 0L))
-        .filter(
-            send -> history.firstSighting(send.message()) == null && !hadWrongClock(history, since))
-        .map(send -> send.message().value())
-        .collect(toSet());
-  }
-
-  private static long lastNanos(History history) {
-    return history.all(Op.class).mapToLong(Op::endNanos).max().orElse(0);
-  }
-
-  private static boolean hadWrongClock(History history, long since) {
+  private static boolean hasWrongClock(History history) {
+    long since = history.all(Op.class).mapToLong(Op::endNanos).max().orElse(0);
     return FaultTimeline.of(history).during(Disruption.CLOCK_SKEW).overlaps(since, Long.MAX_VALUE);
   }
 }

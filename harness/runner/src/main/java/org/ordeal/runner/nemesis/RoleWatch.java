@@ -2,6 +2,7 @@ package org.ordeal.runner.nemesis;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.history.ClusterEvent;
@@ -11,18 +12,16 @@ import org.ordeal.runner.clock.RunClock;
 /** Polls the brokers of a running cluster for their roles, until {@link #close}. */
 public final class RoleWatch implements AutoCloseable {
 
-  /** Called after each poll, on the thread of the watch. */
-  public interface PollListener {
-    void polled(List<ClusterEvent> changes, Roles roles);
-  }
-
   private final Roles roles = new Roles();
   private final RepeatedTask polls;
 
   /** Starts to poll; {@code interval} is asked before each pause. */
   public RoleWatch(
-      RunningCluster cluster, RunClock clock, Supplier<Duration> interval, PollListener listener) {
-    polls = new RepeatedTask(clock, "roles", interval, () -> listener.polled(poll(cluster), roles));
+      RunningCluster cluster,
+      RunClock clock,
+      Supplier<Duration> interval,
+      BiConsumer<List<ClusterEvent>, Roles> listener) {
+    polls = new RepeatedTask(clock, "roles", interval, () -> listener.accept(poll(cluster), roles));
   }
 
   /** Starts the watch of a run: changes go to its history, elections to the faults that wait. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
@@ -46,8 +45,7 @@ public enum CompoundFault implements Labeled {
    * @throws UsageException if the request gives a compound fault a target or an attribute
    */
   public static Optional<CompoundFault> of(FaultRequest request) {
-    Optional<CompoundFault> named =
-        Stream.of(values()).filter(one -> one.label().equals(request.fault())).findAny();
+    Optional<CompoundFault> named = Labeled.find(values(), request.fault());
     if (named.isPresent() && (request.target() != null || !request.attributes().isEmpty())) {
       throw new UsageException(
           "The fault %s chooses its own targets and attributes: write only its name."

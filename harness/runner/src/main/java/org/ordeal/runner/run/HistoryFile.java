@@ -1,15 +1,14 @@
 package org.ordeal.runner.run;
 
+import com.google.common.collect.Iterators;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Spliterators;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.StreamSupport;
 import org.HdrHistogram.Histogram;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.LoadCarried;
@@ -133,8 +132,7 @@ public record HistoryFile(
   /** Returns a part of some records of the clients, and of all other events. */
   History only(HistoryMerge.Tail records, Predicate<Operation> wanted) throws IOException {
     try {
-      var lines = Spliterators.spliteratorUnknownSize(records.read(events.iterator()), 0);
-      return History.of(StreamSupport.stream(lines, false).filter(wanted).iterator());
+      return History.of(Iterators.filter(records.read(events.iterator()), wanted::test));
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }

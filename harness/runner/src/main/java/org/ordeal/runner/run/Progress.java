@@ -43,11 +43,6 @@ public interface Progress {
   /** Ends the live line, if there is one. */
   default void end() {}
 
-  /** Returns a listener that ignores everything. */
-  static Progress silent() {
-    return onlyVerdicts(_ -> {});
-  }
-
   /** Returns a listener that passes on the verdicts of rounds, and ignores the rest. */
   static Progress onlyVerdicts(Consumer<String> log) {
     return new Progress() {

@@ -29,22 +29,6 @@ class HeldMessagesTest {
   }
 
   @Test
-  void shouldCountTheTimeoutOfATimerFromTheArrivalOfALaterOne() {
-    List.of("1500ms-skipped", "1000ms-level", "9500ms-long")
-        .forEach(value -> after(OperationType.OK, "send", value));
-    nanos = Duration.ofSeconds(2).toNanos();
-    after(OperationType.OK, "send", "1500ms-later");
-    nanos = Duration.ofSeconds(50).toNanos();
-    after(OperationType.OK, "poll", List.of(List.of(0L, "1500ms-later")));
-    nanos = Duration.ofSeconds(100).toNanos();
-    after(OperationType.OK, "poll", List.of());
-    History all = History.of(history.iterator());
-
-    assertThat(HeldMessages.overtaken(all, Duration.ofSeconds(49))).containsOnly("1500ms-skipped");
-    assertThat(HeldMessages.overtaken(all, Duration.ofSeconds(51))).isEmpty();
-  }
-
-  @Test
   void shouldWaitForATimerWhoseRecallFailed() {
     List<String> recall = List.of("1500ms-a", "rollback");
     after(OperationType.OK, "send", "1500ms-a");

@@ -148,7 +148,7 @@ class PlugInFaultTest {
             List.of());
 
     RunOutcome outcome =
-        new Run(plan, context, Progress.silent(), new Interruption(), world.clock)
+        new Run(plan, context, _ -> {}, new Interruption(), world.clock)
             .execute(new Invocation(List.of("ordeal", "run"), directory.resolve("store")));
 
     RunDirectory run = outcome.directory();

@@ -126,12 +126,7 @@ class RunTest {
     RunSpec unrated =
         request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, null);
     RunOutcome outcome =
-        runWith(
-            world,
-            Conduct.TAKES,
-            unrated.withFullLoad(true),
-            Progress.silent(),
-            new Interruption());
+        runWith(world, Conduct.TAKES, unrated.withFullLoad(true), _ -> {}, new Interruption());
 
     assertThat(outcome.results().verdict()).isEqualTo(Verdict.PASS);
     assertThat(world.ratePerSecond).isBetween(199.0, 201.0);
@@ -152,7 +147,7 @@ class RunTest {
     RunSpec spec =
         request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, null)
             .withWarmUp(Duration.ofSeconds(warmUpSeconds));
-    RunOutcome outcome = runWith(world, Conduct.TAKES, spec, Progress.silent(), new Interruption());
+    RunOutcome outcome = runWith(world, Conduct.TAKES, spec, _ -> {}, new Interruption());
 
     assertThat(world.ratePerSecond).isEqualTo(100);
     assertThat(RunCost.of(outcome.directory(), outcome.results()).carriedPerSecond())
@@ -165,9 +160,7 @@ class RunTest {
     RunSpec unrated =
         request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, null);
     RunInfo info =
-        runWith(world, Conduct.TAKES, unrated, Progress.silent(), new Interruption())
-            .directory()
-            .info();
+        runWith(world, Conduct.TAKES, unrated, _ -> {}, new Interruption()).directory().info();
 
     assertThat(world.ratePerSecond).isEqualTo(100);
     assertThat(info.spec().load().rate()).isEqualTo(100);
@@ -659,7 +652,7 @@ class RunTest {
 
   private RunOutcome run(
       FakeWorld world, Conduct conduct, Schedule schedule, Requirement require, Flush flush) {
-    return runWith(world, conduct, schedule, require, flush, Progress.silent(), new Interruption());
+    return runWith(world, conduct, schedule, require, flush, _ -> {}, new Interruption());
   }
 
   @Test

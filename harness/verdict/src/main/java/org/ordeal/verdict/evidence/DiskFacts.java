@@ -21,21 +21,19 @@ public final class DiskFacts {
   /** Returns an inconclusive reason for each disk that did what no local disk does. */
   public static List<InconclusiveReason> inconclusiveReasons(List<FaultRecord> faults) {
     List<InconclusiveReason> inconclusive = new ArrayList<>();
-    for (FaultRecord fault : faults) {
-      for (Evidence seen : fault.evidence()) {
-        if (seen.fact() == Fact.MAPPED_WRITE_ON_FULL_DISK) {
-          inconclusive.add(
-              new InconclusiveReason(
-                  NOT_IMITATED,
-                  "%s wrote to a memory map for which its full disk had no room (%s). A local disk answers with SIGBUS, which a fault disk cannot imitate."
-                      .formatted(seen.node(), seen.observation())));
-        } else if (seen.fact() == Fact.HOST_REFUSED) {
-          inconclusive.add(
-              new InconclusiveReason(
-                  HARNESS,
-                  "This machine could not store what the disk of %s had taken (%s), which is no fault and no failure of the broker. Free some room, or give another --store."
-                      .formatted(seen.node(), seen.observation())));
-        }
+    for (Evidence seen : faults.stream().flatMap(fault -> fault.evidence().stream()).toList()) {
+      if (seen.fact() == Fact.MAPPED_WRITE_ON_FULL_DISK) {
+        inconclusive.add(
+            new InconclusiveReason(
+                NOT_IMITATED,
+                "%s wrote to a memory map for which its full disk had no room (%s). A local disk answers with SIGBUS, which a fault disk cannot imitate."
+                    .formatted(seen.node(), seen.observation())));
+      } else if (seen.fact() == Fact.HOST_REFUSED) {
+        inconclusive.add(
+            new InconclusiveReason(
+                HARNESS,
+                "This machine could not store what the disk of %s had taken (%s), which is no fault and no failure of the broker. Free some room, or give another --store."
+                    .formatted(seen.node(), seen.observation())));
       }
     }
     return inconclusive;
