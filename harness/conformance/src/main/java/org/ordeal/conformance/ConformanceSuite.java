@@ -1,24 +1,25 @@
 package org.ordeal.conformance;
 
+import static java.util.Collections.disjoint;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -40,6 +41,9 @@ public record ConformanceSuite(List<Area> areas, int seed) {
 
   /** Cases that run at once: most of them wait. */
   private static final int AT_ONCE = 40;
+
+  /** Areas with their own cluster that run at once, if each has a processor. */
+  private static final int MAX_AREAS_AT_ONCE = 4;
 
   /** Cases that last so long begin first. */
   private static final int LONG_MILLIS = 15_000;
@@ -134,11 +138,15 @@ public record ConformanceSuite(List<Area> areas, int seed) {
   /** Returns why faults of disks that these cases would have are left out; empty if none are. */
   public Optional<String> whyNoDisks(String system, Map<String, String> properties) {
     boolean wanted =
-        Systems.traits(system).lineage() == Lineage.REFERENCE
+        isReference(system)
             && areas.stream()
                 .flatMap(area -> area.restarts().stream())
                 .anyMatch(Restart::usesDisks);
     return wanted ? Targets.whyNoDisks(properties) : Optional.empty();
+  }
+
+  private static boolean isReference(String system) {
+    return Systems.traits(system).lineage() == Lineage.REFERENCE;
   }
 
   /** Returns all cases, in order. */
@@ -197,11 +205,21 @@ public record ConformanceSuite(List<Area> areas, int seed) {
                 RandomGenerator.getDefault().nextInt(1 << 30, Integer.MAX_VALUE),
                 Character.MAX_RADIX)
             .substring(0, PASS_LETTERS);
-    List<Area> apart = areas.stream().filter(area -> !area.restarts().isEmpty()).toList();
+    List<Area> apart =
+        areas.stream()
+            .filter(area -> !area.restarts().isEmpty() && !disjoint(area.cases(), cases))
+            .toList();
     List<ConformanceCase> shared = new ArrayList<>(cases);
     apart.forEach(area -> shared.removeAll(area.cases()));
     shared.sort(Comparator.comparing(each -> each.repeatMillis() < LONG_MILLIS));
+    // An area of the reference broker has several clusters already.
+    int areasAtOnce =
+        apart.isEmpty() || isReference(target.system())
+            ? 1
+            : Runtime.getRuntime().availableProcessors();
     try (AdminTool tool = new AdminTool(target);
+        ExecutorService clusters =
+            Executors.newFixedThreadPool(Math.min(areasAtOnce, MAX_AREAS_AT_ONCE));
         ExecutorService threads =
             Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
       AreaCluster.Runner runner =
@@ -212,32 +230,30 @@ public record ConformanceSuite(List<Area> areas, int seed) {
               return run.run();
             }
           };
-      CompletionService<Transcript> running = new ExecutorCompletionService<>(threads);
-      shared.forEach(each -> running.submit(() -> runner.run(each, () -> target)));
-      Set<String> ended = new HashSet<>();
+      BlockingQueue<Future<List<Transcript>>> ended = new LinkedBlockingQueue<>();
+      var running = new ExecutorCompletionService<>(threads, ended);
+      var runningApart = new ExecutorCompletionService<>(clusters, ended);
+      shared.forEach(each -> running.submit(() -> List.of(runner.run(each, () -> target))));
+      // Further clusters start when only the cases that wait for long are left.
+      long quick = shared.stream().filter(each -> each.repeatMillis() < LONG_MILLIS).count();
       try {
-        for (String name : cases.stream().map(ConformanceCase::area).distinct().toList()) {
-          List<ConformanceCase> some =
-              cases.stream().filter(each -> each.area().equals(name)).toList();
-          Optional<Area> own = apart.stream().filter(area -> area.name().equals(name)).findAny();
-          if (own.isPresent()) {
-            runApart(target, own.get(), some, runner, threads)
-                .forEach(each -> running.submit(() -> each));
+        for (int done = 0; done < shared.size() + apart.size(); done++) {
+          if (done == quick) {
+            apart.forEach(
+                one -> runningApart.submit(() -> runApart(target, one, cases, runner, threads)));
           }
-          while (!some.stream().allMatch(each -> ended.contains(each.id()))) {
-            Transcript next = running.take().get();
-            ended.add(next.conformanceCase().id());
-            progress.accept(next);
-          }
+          ended.take().get().forEach(progress);
         }
       } finally {
+        clusters.shutdownNow();
         threads.shutdownNow(); // after a failure, the others need not go on
       }
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof EnvironmentException cause) {
-        throw cause;
-      }
-      throw new IllegalStateException("A case cannot be run: " + e.getCause(), e);
+      Throwable cause =
+          e.getCause() instanceof ExecutionException way ? way.getCause() : e.getCause();
+      throw cause instanceof EnvironmentException known
+          ? known
+          : new IllegalStateException("A case cannot be run: " + cause, e);
     }
   }
 
@@ -245,15 +261,15 @@ public record ConformanceSuite(List<Area> areas, int seed) {
   private List<Transcript> runApart(
       Target target,
       Area area,
-      List<ConformanceCase> cases,
+      List<ConformanceCase> wanted,
       AreaCluster.Runner runner,
       ExecutorService threads)
       throws InterruptedException, ExecutionException {
+    List<ConformanceCase> cases = area.only(wanted::contains).cases();
     RunningCluster model =
         Objects.requireNonNull(target.cluster(), "a broker that Ordeal has started");
-    boolean reference = Systems.traits(target.system()).lineage() == Lineage.REFERENCE;
     List<Callable<List<Transcript>>> ways = new ArrayList<>();
-    for (Restart restart : reference ? area.restarts() : List.of(Restart.STOP)) {
+    for (Restart restart : isReference(target.system()) ? area.restarts() : List.of(Restart.STOP)) {
       ways.add(
           () -> {
             try (RunningCluster cluster = Targets.launchLike(model, area, restart)) {
