@@ -1309,7 +1309,7 @@
   configuration: {topologies: [controller]}
   signatures: {} # the load avoids it
   remedy:
-    text: By the source, names so short that no retry topic has over 127 bytes avoid it.
+    text: No remedy is known for a store that has such a message. By the source, names so short that no retry topic has over 127 bytes avoid the defect.
   analysis:
     effect: Every start fails with `Unknown magicCode`.
     cause: "`CommitLog` stores such a message in the second format of records. `ConsumeQueueStore.compensateForHA` reads the log from the confirmed position, and accepts only the first format (line 545 in 5.5.1)."
