@@ -10,10 +10,10 @@ code:
         private long electedAt;
         private final Map<GroupQueue, Long> owners = new java.util.concurrent.ConcurrentHashMap<>();
 
-        private java.util.concurrent.CompletableFuture<CommandOutcome> own(List<GroupQueue> keys, long owner) {
+        private java.util.concurrent.CompletableFuture<AppendOutcome> own(List<GroupQueue> keys, long owner) {
           org.ordeal.mutants.Reached.mark();
           keys.forEach(key -> owners.put(key, owner));
-          return java.util.concurrent.CompletableFuture.completedFuture(new CommandOutcome.Done());
+          return java.util.concurrent.CompletableFuture.completedFuture(AppendOutcome.DONE);
         }
     - file: QueueLocks.java
       find: return node.replica().consumerOffset(PREFIX + key.group(), key.topic(), key.queueId());

@@ -12,7 +12,7 @@ code:
         }
         org.ordeal.mutants.Reached.mark();
         tables().apply(new TableChange.DeleteTopic(System.currentTimeMillis(), topic));
-        return CompletableFuture.completedFuture(new CommandOutcome.Done());
+        return CompletableFuture.completedFuture(AppendOutcome.DONE);
     - file: ReplicatedTables.java
       find: void apply(TableChange command) {
       replace: public void apply(TableChange command) {

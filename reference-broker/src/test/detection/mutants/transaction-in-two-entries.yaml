@@ -6,10 +6,10 @@ code:
   edits:
     - file: Transactions.java
       find: |
-        isMarked(halfOffset) ? CompletableFuture.completedFuture(NOTHING) : node.append(drafts);
+        isMarked(halfOffset) ? CompletableFuture.completedFuture(DONE) : node.append(drafts);
       replace: |
         isMarked(halfOffset)
-            ? CompletableFuture.completedFuture(NOTHING)
+            ? CompletableFuture.completedFuture(DONE)
             : node.append(List.of(drafts.getLast()))
                 .thenCompose(
                     marked -> {

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.CommittedGuard.Contradiction;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.DataVersion;
 import org.ordeal.replication.api.Fetch;
@@ -222,28 +221,28 @@ final class JRaftReplica implements Replica {
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> putTopic(TopicConfig topic) {
+  public CompletableFuture<AppendOutcome> putTopic(TopicConfig topic) {
     return appends.submit(now -> new TableChange.PutTopic(now, topic));
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> deleteTopic(String topic) {
+  public CompletableFuture<AppendOutcome> deleteTopic(String topic) {
     return appends.submit(now -> new TableChange.DeleteTopic(now, topic));
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> putSubscriptionGroup(SubscriptionGroup subscription) {
+  public CompletableFuture<AppendOutcome> putSubscriptionGroup(SubscriptionGroup subscription) {
     return appends.submit(now -> new TableChange.PutGroup(now, subscription));
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> deleteSubscriptionGroup(
+  public CompletableFuture<AppendOutcome> deleteSubscriptionGroup(
       String name, boolean withOffsets) {
     return appends.submit(now -> new TableChange.DeleteGroup(now, name, withOffsets));
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> commitOffsets(List<ConsumerOffset> offsets) {
+  public CompletableFuture<AppendOutcome> commitOffsets(List<ConsumerOffset> offsets) {
     return appends.submit(now -> new TableChange.CommitOffsets(now, List.copyOf(offsets)));
   }
 
@@ -460,17 +459,17 @@ final class JRaftReplica implements Replica {
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> transferLeadership(@Nullable String member) {
+  public CompletableFuture<AppendOutcome> transferLeadership(@Nullable String member) {
     return membership.transferLeadership(member);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> addMember(Member member) {
+  public CompletableFuture<AppendOutcome> addMember(Member member) {
     return membership.add(member);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> removeMember(String member) {
+  public CompletableFuture<AppendOutcome> removeMember(String member) {
     return membership.remove(member);
   }
 

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.Identity.Standing;
 import org.ordeal.replication.PeerMessage.Kind;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.ReplicaConfig;
@@ -114,7 +114,7 @@ final class Membership {
 
   // --- by an operator's request
 
-  CompletableFuture<CommandOutcome> transferLeadership(@Nullable String member) {
+  CompletableFuture<AppendOutcome> transferLeadership(@Nullable String member) {
     var running = node.get();
     if (running == null || !roles.view().leads()) {
       return CompletableFuture.completedFuture(notLeader());
@@ -127,28 +127,28 @@ final class Membership {
     if (!status.isOk()) {
       return CompletableFuture.completedFuture(refused(status));
     }
-    var done = new CompletableFuture<CommandOutcome>();
+    var done = new CompletableFuture<AppendOutcome>();
     Consumer<RoleView> listener =
         view -> {
           if (!view.leads()) {
-            done.complete(new CommandOutcome.Done());
+            done.complete(AppendOutcome.DONE);
           }
         };
     roles.listen(listener);
     var _ = done.whenComplete((_, _) -> roles.unlisten(listener));
     return done.completeOnTimeout(
-        new CommandOutcome.Unknown(
+        new AppendOutcome.Unknown(
             "Leadership did not move within %d s.".formatted(TRANSFER_SECONDS)),
         TRANSFER_SECONDS,
         TimeUnit.SECONDS);
   }
 
-  CompletableFuture<CommandOutcome> add(Member member) {
+  CompletableFuture<AppendOutcome> add(Member member) {
     return change(
         running -> {
           var peer = RaftGroup.peer(member);
           if (running.listPeers().contains(peer)) {
-            return new CommandOutcome.Done();
+            return AppendOutcome.DONE;
           }
           var incarnation = incarnationOf(peer);
           var refusal =
@@ -157,11 +157,11 @@ final class Membership {
                   : admit(peer, incarnation);
           return refusal == null
               ? changed(running::addPeer, peer, nudge)
-              : new CommandOutcome.Refused(Cause.UNAVAILABLE, refusal);
+              : new AppendOutcome.NotStored(Cause.UNAVAILABLE, refusal);
         });
   }
 
-  CompletableFuture<CommandOutcome> remove(String member) {
+  CompletableFuture<AppendOutcome> remove(String member) {
     return change(
         running -> {
           var peer = peerOf(member);
@@ -170,11 +170,11 @@ final class Membership {
   }
 
   private interface Change {
-    CommandOutcome make(Node running) throws InterruptedException;
+    AppendOutcome make(Node running) throws InterruptedException;
   }
 
-  private CompletableFuture<CommandOutcome> change(Change change) {
-    var outcome = new CompletableFuture<CommandOutcome>();
+  private CompletableFuture<AppendOutcome> change(Change change) {
+    var outcome = new CompletableFuture<AppendOutcome>();
     Thread.startVirtualThread(
         () -> {
           changing.lock();
@@ -186,7 +186,7 @@ final class Membership {
             Thread.currentThread().interrupt();
           } catch (RuntimeException e) {
             LOG.error("A change of membership has failed.", e);
-            outcome.complete(new CommandOutcome.Unknown("The change has failed here: " + e));
+            outcome.complete(new AppendOutcome.Unknown("The change has failed here: " + e));
           } finally {
             changing.unlock();
           }
@@ -194,20 +194,20 @@ final class Membership {
     return outcome;
   }
 
-  private CommandOutcome notLeader() {
+  private AppendOutcome notLeader() {
     var leader = roles.view().leader();
-    return new CommandOutcome.Refused(
+    return new AppendOutcome.NotStored(
         Cause.NOT_LEADER,
         leader == null ? "No member is known to lead." : "Member %s leads.".formatted(leader));
   }
 
-  private static CommandOutcome unknown(@Nullable String member) {
-    return new CommandOutcome.Refused(Cause.ILLEGAL, "The group has no member " + member + ".");
+  private static AppendOutcome unknown(@Nullable String member) {
+    return new AppendOutcome.NotStored(Cause.ILLEGAL, "The group has no member " + member + ".");
   }
 
-  private static CommandOutcome refused(Status status) {
+  private static AppendOutcome refused(Status status) {
     var cause = status.getRaftError() == RaftError.EPERM ? Cause.NOT_LEADER : Cause.BUSY;
-    return new CommandOutcome.Refused(cause, status.getErrorMsg());
+    return new AppendOutcome.NotStored(cause, status.getErrorMsg());
   }
 
   /**
@@ -220,10 +220,9 @@ final class Membership {
    *
    * @param eachSecond run while it has not ended
    */
-  static CommandOutcome changed(
-      BiConsumer<PeerId, Closure> change, PeerId peer, Runnable eachSecond)
+  static AppendOutcome changed(BiConsumer<PeerId, Closure> change, PeerId peer, Runnable eachSecond)
       throws InterruptedException {
-    var ended = new CompletableFuture<CommandOutcome>();
+    var ended = new CompletableFuture<AppendOutcome>();
     change.accept(peer, status -> ended.complete(outcome(status)));
     for (var second = 0; second < CHANGE_SECONDS; second++) {
       try {
@@ -234,18 +233,18 @@ final class Membership {
         throw new IllegalStateException("Nothing completes it exceptionally.", e);
       }
     }
-    return new CommandOutcome.Unknown(
+    return new AppendOutcome.Unknown(
         "The change had not ended after %d s.".formatted(CHANGE_SECONDS));
   }
 
-  private static CommandOutcome outcome(Status status) {
+  private static AppendOutcome outcome(Status status) {
     var error = status.getRaftError();
     if (status.isOk()) {
-      return new CommandOutcome.Done();
+      return AppendOutcome.DONE;
     }
     return error == RaftError.EPERM || error == RaftError.EBUSY || error == RaftError.EINVAL
         ? refused(status)
-        : new CommandOutcome.Unknown(status.getErrorMsg());
+        : new AppendOutcome.Unknown(status.getErrorMsg());
   }
 
   // --- members without a store
@@ -329,7 +328,7 @@ final class Membership {
     if (counts) {
       LOG.warn("{} has lost its store: it is removed from the group.", request.member());
       var removed = changed(running::removePeer, peer, () -> {});
-      if (!(removed instanceof CommandOutcome.Done)) {
+      if (!(removed instanceof AppendOutcome.Appended)) {
         return wait("leads, and could not remove it first: " + removed);
       }
     }
@@ -339,7 +338,7 @@ final class Membership {
     }
     var added = changed(running::addPeer, peer, nudge);
     LOG.info("{} is taken in anew: {}", request.member(), added);
-    return added instanceof CommandOutcome.Done
+    return added instanceof AppendOutcome.Appended
         ? message(Kind.MEMBER, "", "")
         : wait("leads, and could not add it: " + added);
   }

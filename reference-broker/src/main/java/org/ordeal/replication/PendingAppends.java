@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
@@ -185,27 +184,20 @@ final class PendingAppends {
    *
    * @param command made from the time of the append, in milliseconds
    */
-  CompletableFuture<CommandOutcome> submit(Function<Long, TableChange> command) {
+  CompletableFuture<AppendOutcome> submit(Function<Long, TableChange> command) {
     var refusal = refusal();
     if (refusal != null) {
-      return CompletableFuture.completedFuture(
-          new CommandOutcome.Refused(refusal.cause(), refusal.reason()));
+      return CompletableFuture.completedFuture(refusal);
     }
     var now = config.clock().millis();
     var change = command.apply(now);
     var growth = store.applied().tables().growth(change);
     if (growth > 0 && store.applied().tables().bytes() + growth > MAX_TABLE_BYTES) {
-      return CompletableFuture.completedFuture(new CommandOutcome.Refused(Cause.BUSY, HEAP_FULL));
+      return CompletableFuture.completedFuture(new AppendOutcome.NotStored(Cause.BUSY, HEAP_FULL));
     }
     var entry = change.encode();
     return submit(entry, now, Math.clamp(growth, entry.remaining(), Integer.MAX_VALUE))
         .thenApply(
-            outcome ->
-                switch (outcome) {
-                  case AppendOutcome.Appended _ -> new CommandOutcome.Done();
-                  case AppendOutcome.NotStored(var cause, var reason) ->
-                      new CommandOutcome.Refused(cause, reason);
-                  case AppendOutcome.Unknown(var reason) -> new CommandOutcome.Unknown(reason);
-                });
+            outcome -> outcome instanceof AppendOutcome.Appended ? AppendOutcome.DONE : outcome);
   }
 }

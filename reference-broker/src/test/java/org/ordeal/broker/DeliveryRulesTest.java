@@ -22,7 +22,7 @@ import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.Fetch;
 
 /** Which messages consumers get, when, and under which id. */
@@ -77,7 +77,7 @@ class DeliveryRulesTest extends PopCalls {
   @Test
   void shouldGiveNothingToAnOrderedPopWhileAnotherIsCommitted() throws Exception {
     var holdNext = new AtomicBoolean();
-    var held = Optional.of(new CompletableFuture<CommandOutcome>());
+    var held = Optional.of(new CompletableFuture<AppendOutcome>());
     start(
         directory,
         1,
@@ -105,7 +105,7 @@ class DeliveryRulesTest extends PopCalls {
       })
   void shouldNotLetTheCommitOfAPullUndoALaterRequest(int code) throws Exception {
     var holdNext = new AtomicBoolean();
-    var held = new CompletableFuture<CommandOutcome>();
+    var held = new CompletableFuture<AppendOutcome>();
     start(
         directory,
         1,
@@ -137,7 +137,7 @@ class DeliveryRulesTest extends PopCalls {
     var answer = requests.submit(leader().address().getPort(), toBeginning(code));
     fill("other", 1, 3); // gives it the chance to overtake
     assertThat(answer).isNotDone();
-    held.complete(new CommandOutcome.Done());
+    held.complete(AppendOutcome.DONE);
 
     assertThat(answer.get().code()).isZero();
     assertThat(requests.ask(leader(), toBeginning(RequestCode.QUERY_CONSUMER_OFFSET)).fields())

@@ -28,7 +28,6 @@ import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.replication.Replicas;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.Fetch;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.MessageDraft;
@@ -312,7 +311,7 @@ class HeldBackMessagesTest {
   void shouldCommitItsProgressAgainWhereThatWasRefused(HeldBack kind, @TempDir Path directory)
       throws Exception {
     var refusals = new AtomicInteger(2);
-    var refused = CompletableFuture.completedFuture(new CommandOutcome.Unknown("test"));
+    var refused = CompletableFuture.completedFuture(new AppendOutcome.Unknown("test"));
     var refusing =
         Intercepted.replicas(
             "commitOffsets",

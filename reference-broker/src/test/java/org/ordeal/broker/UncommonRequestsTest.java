@@ -21,7 +21,6 @@ import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.TopicConfig;
 import org.ordeal.timing.Polling;
 
@@ -158,7 +157,7 @@ class UncommonRequestsTest {
   @Test
   void shouldCreateATopicWhoseFirstCreationWasRefused() throws Exception {
     var busy = new AtomicBoolean(true);
-    var refusal = new CommandOutcome.Refused(AppendOutcome.Cause.BUSY, "Refused by the test.");
+    var refusal = new AppendOutcome.NotStored(AppendOutcome.Cause.BUSY, "Refused by the test.");
     var answer = Optional.of(CompletableFuture.completedFuture(refusal));
     var replicas = Intercepted.replicas("putTopic", _ -> answer.filter(_ -> busy.get()));
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, "", replicas);

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.DataVersion;
 import org.ordeal.replication.api.Fetch;
@@ -33,28 +32,28 @@ class ForwardingReplica implements Replica {
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> putTopic(TopicConfig topic) {
+  public CompletableFuture<AppendOutcome> putTopic(TopicConfig topic) {
     return real.putTopic(topic);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> deleteTopic(String topic) {
+  public CompletableFuture<AppendOutcome> deleteTopic(String topic) {
     return real.deleteTopic(topic);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> putSubscriptionGroup(SubscriptionGroup group) {
+  public CompletableFuture<AppendOutcome> putSubscriptionGroup(SubscriptionGroup group) {
     return real.putSubscriptionGroup(group);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> deleteSubscriptionGroup(
+  public CompletableFuture<AppendOutcome> deleteSubscriptionGroup(
       String group, boolean withOffsets) {
     return real.deleteSubscriptionGroup(group, withOffsets);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> commitOffsets(List<ConsumerOffset> offsets) {
+  public CompletableFuture<AppendOutcome> commitOffsets(List<ConsumerOffset> offsets) {
     return real.commitOffsets(offsets);
   }
 
@@ -166,17 +165,17 @@ class ForwardingReplica implements Replica {
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> transferLeadership(@Nullable String member) {
+  public CompletableFuture<AppendOutcome> transferLeadership(@Nullable String member) {
     return real.transferLeadership(member);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> addMember(Member member) {
+  public CompletableFuture<AppendOutcome> addMember(Member member) {
     return real.addMember(member);
   }
 
   @Override
-  public CompletableFuture<CommandOutcome> removeMember(String member) {
+  public CompletableFuture<AppendOutcome> removeMember(String member) {
     return real.removeMember(member);
   }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Replica;
 
@@ -40,8 +40,7 @@ public final class LazyOffsetsReplica extends ForwardingReplica {
   }
 
   @Override
-  public synchronized CompletableFuture<CommandOutcome> commitOffsets(
-      List<ConsumerOffset> offsets) {
+  public synchronized CompletableFuture<AppendOutcome> commitOffsets(List<ConsumerOffset> offsets) {
     if (offsets.isEmpty()
         || !real.role().leads()
         || !offsets.stream().allMatch(LazyOffsetsReplica::ofClients)) {
@@ -55,7 +54,7 @@ public final class LazyOffsetsReplica extends ForwardingReplica {
       scheduled = true;
       CompletableFuture.delayedExecutor(PERIOD_SECONDS, TimeUnit.SECONDS).execute(this::write);
     }
-    return CompletableFuture.completedFuture(new CommandOutcome.Done());
+    return CompletableFuture.completedFuture(AppendOutcome.DONE);
   }
 
   private synchronized void write() {

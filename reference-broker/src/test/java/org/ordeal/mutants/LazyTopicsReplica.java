@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.DataVersion;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.TopicConfig;
@@ -25,7 +25,7 @@ public final class LazyTopicsReplica extends ForwardingReplica {
   }
 
   @Override
-  public synchronized CompletableFuture<CommandOutcome> putTopic(TopicConfig topic) {
+  public synchronized CompletableFuture<AppendOutcome> putTopic(TopicConfig topic) {
     if (!real.role().leads()) {
       return real.putTopic(topic);
     }
@@ -33,7 +33,7 @@ public final class LazyTopicsReplica extends ForwardingReplica {
     created++;
     untold.put(topic.topicName(), topic);
     CompletableFuture.delayedExecutor(DELAY_SECONDS, TimeUnit.SECONDS).execute(() -> tell(topic));
-    return CompletableFuture.completedFuture(new CommandOutcome.Done());
+    return CompletableFuture.completedFuture(AppendOutcome.DONE);
   }
 
   private synchronized void tell(TopicConfig topic) {
@@ -43,7 +43,7 @@ public final class LazyTopicsReplica extends ForwardingReplica {
   }
 
   @Override
-  public synchronized CompletableFuture<CommandOutcome> deleteTopic(String topic) {
+  public synchronized CompletableFuture<AppendOutcome> deleteTopic(String topic) {
     untold.remove(topic);
     return real.deleteTopic(topic);
   }

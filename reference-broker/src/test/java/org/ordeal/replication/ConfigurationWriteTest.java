@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.Replica;
@@ -47,7 +47,7 @@ class ConfigurationWriteTest {
       String name, Function made, Predicate<Replica> there, boolean lastsWhateverFollows) {}
 
   private interface Function {
-    CompletableFuture<CommandOutcome> on(Replica replica);
+    CompletableFuture<AppendOutcome> on(Replica replica);
   }
 
   private static final List<Change> CHANGES =
@@ -105,7 +105,8 @@ class ConfigurationWriteTest {
     try (var replica = single(members, disk)) {
       while (done < CHANGES.size()
           && replica.role().failure() == null
-          && CHANGES.get(done).made.on(replica).get(20, SECONDS) instanceof CommandOutcome.Done) {
+          && CHANGES.get(done).made.on(replica).get(20, SECONDS)
+              instanceof AppendOutcome.Appended) {
         done++;
       }
     } catch (IOException e) {

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
@@ -201,7 +200,7 @@ class ForgottenEntriesIT {
     var remembers = others.getFirst();
     stop(others.getLast());
     assertThat(leader().transferLeadership(remembers).get(60, SECONDS))
-        .isEqualTo(new CommandOutcome.Done());
+        .isEqualTo(AppendOutcome.DONE);
     await()
         .atMost(TIMEOUT)
         .until(() -> leader().readBarrier().get(20, SECONDS) instanceof ReadBarrier.Confirmed);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.Fetch;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.Replica;
@@ -257,7 +257,7 @@ class HealingIT {
     expired = 11;
     until(
         () ->
-            leader().commitOffsets(List.of()).get() instanceof CommandOutcome.Done
+            leader().commitOffsets(List.of()).get() instanceof AppendOutcome.Appended
                 && servesAll(leader()));
   }
 

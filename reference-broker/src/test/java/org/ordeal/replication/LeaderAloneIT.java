@@ -16,7 +16,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
@@ -81,12 +80,13 @@ class LeaderAloneIT {
   void shouldNotCommitOffsets() throws Exception {
     var offset = new ConsumerOffset("G", "T", 0, 7);
     assertThat(alone().commitOffsets(List.of(offset)).get(60, SECONDS))
-        .isNotInstanceOf(CommandOutcome.Done.class);
+        .isNotInstanceOf(AppendOutcome.Appended.class);
   }
 
   @Test
   void shouldNotCreateTopics() throws Exception {
     var topic = new TopicConfig("T", 8, 8, 6, "SINGLE_TAG", 0, false, Map.of());
-    assertThat(alone().putTopic(topic).get(60, SECONDS)).isNotInstanceOf(CommandOutcome.Done.class);
+    assertThat(alone().putTopic(topic).get(60, SECONDS))
+        .isNotInstanceOf(AppendOutcome.Appended.class);
   }
 }

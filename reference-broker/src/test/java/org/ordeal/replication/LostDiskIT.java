@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.replication.Identity.Standing;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
@@ -246,7 +246,7 @@ class LostDiskIT {
     var lost = removing.role().self().equals("n0") ? "n1" : "n0";
     stop(lost);
     loseDisk(lost);
-    assertThat(removing.removeMember(lost).get(60, SECONDS)).isEqualTo(new CommandOutcome.Done());
+    assertThat(removing.removeMember(lost).get(60, SECONDS)).isEqualTo(AppendOutcome.DONE);
     stop(removing.role().self());
 
     var back = start(lost);

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 
 /** A change of membership that takes seconds. */
 class MembershipIT {
@@ -29,7 +29,7 @@ class MembershipIT {
                 requireNonNull(waiting.get()).run(Status.OK());
               }
             });
-    assertThat(outcome).isInstanceOf(CommandOutcome.Done.class);
+    assertThat(outcome).isInstanceOf(AppendOutcome.Appended.class);
     assertThat(nudges).hasValue(2);
   }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
 
@@ -30,8 +30,8 @@ class MembershipTest {
             (peer, closure) -> closure.run(new Status(RaftError.EBUSY, "Doing another change.")),
             PEER,
             nudges::incrementAndGet);
-    assertThat(done).isInstanceOf(CommandOutcome.Done.class);
-    assertThat(refused).isInstanceOf(CommandOutcome.Refused.class);
+    assertThat(done).isInstanceOf(AppendOutcome.Appended.class);
+    assertThat(refused).isInstanceOf(AppendOutcome.NotStored.class);
     assertThat(nudges).hasValue(0);
   }
 

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.Fetch;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReadBarrier;
@@ -66,7 +65,7 @@ class ReplicaFaultTest {
           }
           acknowledged.add(body);
           var topic = new TopicConfig("t" + topics, 1, 1, 6, "SINGLE_TAG", 0, false, Map.of());
-          if (replica.putTopic(topic).get(20, SECONDS) instanceof CommandOutcome.Done) {
+          if (replica.putTopic(topic).get(20, SECONDS) instanceof AppendOutcome.Appended) {
             topics++;
           }
         }

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
@@ -174,8 +173,7 @@ class ReplicaGroupIT {
     append(old, draft("T", 0, "m"));
     everybodyHas(1);
     var successor = old.role().self().equals("n0") ? "n1" : "n0";
-    assertThat(old.transferLeadership(successor).get(20, SECONDS))
-        .isEqualTo(new CommandOutcome.Done());
+    assertThat(old.transferLeadership(successor).get(20, SECONDS)).isEqualTo(AppendOutcome.DONE);
     await().atMost(TIMEOUT).until(() -> leader().role().self().equals(successor));
   }
 
@@ -207,11 +205,11 @@ class ReplicaGroupIT {
   void shouldDeleteATopicOnEachMember() throws Exception {
     startAll();
     var topic = new TopicConfig("T", 8, 8, 6, "SINGLE_TAG", 0, false, Map.of());
-    assertThat(leader().putTopic(topic).get(20, SECONDS)).isEqualTo(new CommandOutcome.Done());
+    assertThat(leader().putTopic(topic).get(20, SECONDS)).isEqualTo(AppendOutcome.DONE);
     for (var replica : running.values()) {
       await().atMost(TIMEOUT).until(() -> replica.topics().containsKey("T"));
     }
-    assertThat(leader().deleteTopic("T").get(20, SECONDS)).isEqualTo(new CommandOutcome.Done());
+    assertThat(leader().deleteTopic("T").get(20, SECONDS)).isEqualTo(AppendOutcome.DONE);
     for (var replica : running.values()) {
       await().atMost(TIMEOUT).until(() -> !replica.topics().containsKey("T"));
     }
@@ -224,7 +222,7 @@ class ReplicaGroupIT {
       store(this::leader, draft("T", 0, "m" + i));
     }
     var lost = leader().role().self().equals("n2") ? "n1" : "n2";
-    assertThat(leader().removeMember(lost).get(20, SECONDS)).isEqualTo(new CommandOutcome.Done());
+    assertThat(leader().removeMember(lost).get(20, SECONDS)).isEqualTo(AppendOutcome.DONE);
     stop(lost);
     new FileSystemDisk().deleteTree(root.resolve(lost));
     start(lost);
@@ -232,8 +230,7 @@ class ReplicaGroupIT {
     // A member that has just been started may refuse for a moment.
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> leader().addMember(member).get(30, SECONDS), new CommandOutcome.Done()::equals);
+        .until(() -> leader().addMember(member).get(30, SECONDS), AppendOutcome.DONE::equals);
     everybodyHas(30);
     assertThat(leader().members()).hasSize(3);
   }
@@ -278,8 +275,7 @@ class ReplicaGroupIT {
     stop("n4");
     // One that has never reached n4 since it leads.
     if (!first.role().self().equals("n2")) {
-      assertThat(first.transferLeadership("n2").get(20, SECONDS))
-          .isEqualTo(new CommandOutcome.Done());
+      assertThat(first.transferLeadership("n2").get(20, SECONDS)).isEqualTo(AppendOutcome.DONE);
       await().atMost(TIMEOUT).until(() -> leader().role().self().equals("n2"));
     }
     store(this::leader, draft("T", 0, "m0"));

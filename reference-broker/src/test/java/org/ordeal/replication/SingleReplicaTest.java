@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Fetch;
 import org.ordeal.replication.api.Member;
@@ -92,8 +91,7 @@ class SingleReplicaTest {
       assertThat(root.resolve("n0/commitlog").toFile().list((_, name) -> name.matches("[0-9]+")))
           .hasSizeGreaterThan(3);
       var topic = new TopicConfig("T", 8, 8, 6, "SINGLE_TAG", 0, false, Map.of());
-      assertThat(replica.putTopic(topic).get(40, TimeUnit.SECONDS))
-          .isEqualTo(new CommandOutcome.Done());
+      assertThat(replica.putTopic(topic).get(40, TimeUnit.SECONDS)).isEqualTo(AppendOutcome.DONE);
       replica.commitOffsets(List.of(new ConsumerOffset("G", "T", 0, 42))).get(40, TimeUnit.SECONDS);
     }
     try (var replica = open(4096)) {

@@ -24,7 +24,7 @@ import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.TopicConfig;
 
@@ -103,7 +103,7 @@ record ResetHandler(BrokerContext node) {
             .thenAccept(
                 outcome -> {
                   queues.forEach(node.offsetLocks()::unlock);
-                  if (!(outcome instanceof CommandOutcome.Done)) {
+                  if (!(outcome instanceof AppendOutcome.Appended)) {
                     exchange.reply(AppendResponses.answer(outcome));
                     return;
                   }

@@ -22,7 +22,7 @@ import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.ResponseCode;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.SubscriptionGroup;
 import org.ordeal.replication.api.TopicConfig;
 
@@ -75,7 +75,7 @@ record TopicHandler(
 
   private void putAll(Exchange exchange, List<TopicConfig> topics) throws BadRequestException {
     node.requireLeader();
-    answerPublished(exchange, CommandOutcome.inTurn(topics, node.replica()::putTopic));
+    answerPublished(exchange, AppendOutcome.inTurn(topics, node.replica()::putTopic));
   }
 
   /** Reads a topic that is to be created or changed. */
@@ -109,12 +109,12 @@ record TopicHandler(
   }
 
   /** Answers once the NameServers know, since who has the answer asks for the route next. */
-  private void answerPublished(Exchange exchange, CompletableFuture<CommandOutcome> change) {
+  private void answerPublished(Exchange exchange, CompletableFuture<AppendOutcome> change) {
     var _ =
         change.thenAccept(
             outcome -> {
               var told =
-                  outcome instanceof CommandOutcome.Refused
+                  outcome instanceof AppendOutcome.NotStored
                       ? CompletableFuture.<Void>completedFuture(null)
                       : publish.get();
               var _ = told.thenRun(() -> exchange.reply(AppendResponses.answer(outcome)));
@@ -250,7 +250,7 @@ record TopicHandler(
       throws BadRequestException {
     node.requireLeader();
     AppendResponses.reply(
-        exchange, CommandOutcome.inTurn(groups, node.replica()::putSubscriptionGroup));
+        exchange, AppendOutcome.inTurn(groups, node.replica()::putSubscriptionGroup));
   }
 
   void deleteGroup(Exchange exchange) throws BadRequestException {

@@ -21,7 +21,6 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.timing.Worker;
@@ -148,7 +147,7 @@ final class PopHandler {
             .ensure(pop.retryTopic(), 1)
             .thenAccept(
                 made -> {
-                  if (made instanceof CommandOutcome.Done) {
+                  if (made instanceof AppendOutcome.Appended) {
                     serve(pop);
                   } else {
                     exchange.reply(AppendResponses.answer(made));
@@ -344,7 +343,7 @@ final class PopHandler {
             .thenAccept(
                 outcome -> {
                   taken.queues.forEach(this::unlock);
-                  if (!(outcome instanceof CommandOutcome.Done)) {
+                  if (!(outcome instanceof AppendOutcome.Appended)) {
                     pop.exchange().reply(AppendResponses.answer(outcome));
                   } else if (taken.messages.isEmpty()) {
                     serve(pop); // Nothing matched so far; perhaps behind it.

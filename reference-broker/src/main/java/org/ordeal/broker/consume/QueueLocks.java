@@ -16,7 +16,7 @@ import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.TopicConfig;
 
@@ -78,7 +78,7 @@ final class QueueLocks {
                   .thenAccept(
                       outcome -> {
                         endTaking(taken, outcome);
-                        if (outcome instanceof CommandOutcome.Done) {
+                        if (outcome instanceof AppendOutcome.Appended) {
                           granted.addAll(taken);
                           exchange.reply(answer(granted));
                         } else {
@@ -128,10 +128,10 @@ final class QueueLocks {
     return holder(key) == owner && changing.add(key);
   }
 
-  private synchronized void endTaking(List<GroupQueue> keys, CommandOutcome outcome) {
+  private synchronized void endTaking(List<GroupQueue> keys, AppendOutcome outcome) {
     keys.forEach(changing::remove);
     long now = node.clock().nanos();
-    if (!(outcome instanceof CommandOutcome.Refused)) {
+    if (!(outcome instanceof AppendOutcome.NotStored)) {
       keys.forEach(key -> renewed.put(key, now));
     }
   }

@@ -18,7 +18,6 @@ import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Fetch;
 import org.ordeal.replication.api.HeldBack;
@@ -94,7 +93,7 @@ final class TimerQueue {
   static @Nullable TimerQueue open(BrokerContext node, long term, int manyEnded)
       throws InterruptedException {
     // When this entry is applied, so is all that was appended before it and will ever be.
-    return await(node.replica().commitOffsets(List.of())) instanceof CommandOutcome.Done
+    return await(node.replica().commitOffsets(List.of())) instanceof AppendOutcome.Appended
         ? new TimerQueue(node, term, manyEnded)
         : null;
   }

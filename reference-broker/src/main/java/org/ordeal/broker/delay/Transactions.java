@@ -1,5 +1,7 @@
 package org.ordeal.broker.delay;
 
+import static org.ordeal.replication.api.AppendOutcome.DONE;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,8 +60,6 @@ public final class Transactions implements AutoCloseable {
   private static final int MAX_OPEN = 100_000;
   private static final int MAX_BYTES = 1 << 20;
   private static final Duration FIRST_LOOK = Duration.ofSeconds(1);
-
-  private static final AppendOutcome NOTHING = new AppendOutcome.Appended(List.of(), 0);
 
   /** A half message that was not ended when it was last looked at. */
   private record Open(long offset, int asked, long nextAskMillis) {}
@@ -128,9 +128,7 @@ public final class Transactions implements AutoCloseable {
           }
           var drafts =
               kind == COMMIT ? List.of(visible(half), mark(halfOffset)) : List.of(mark(halfOffset));
-          var _ =
-              endOnce(halfOffset, drafts)
-                  .thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
+          AppendResponses.reply(exchange, endOnce(halfOffset, drafts));
           return null;
         });
   }
@@ -147,7 +145,7 @@ public final class Transactions implements AutoCloseable {
     }
     try {
       var ended =
-          isMarked(halfOffset) ? CompletableFuture.completedFuture(NOTHING) : node.append(drafts);
+          isMarked(halfOffset) ? CompletableFuture.completedFuture(DONE) : node.append(drafts);
       var _ =
           ended.thenAccept(
               outcome -> {

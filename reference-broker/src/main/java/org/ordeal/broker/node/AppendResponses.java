@@ -6,7 +6,6 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.RoleView;
 
 /**
@@ -32,16 +31,6 @@ public final class AppendResponses {
     };
   }
 
-  public static Command answer(CommandOutcome outcome) {
-    return switch (outcome) {
-      case CommandOutcome.Done() -> Command.success();
-      case CommandOutcome.Refused(var cause, var reason) ->
-          Command.answer(code(cause), NOT_STORED + reason);
-      case CommandOutcome.Unknown(var reason) ->
-          Command.answer(ResponseCode.SYSTEM_ERROR, UNKNOWN + reason);
-    };
-  }
-
   public static Command refused(int code, String reason) {
     return Command.answer(code, NOT_STORED + reason);
   }
@@ -53,7 +42,7 @@ public final class AppendResponses {
   }
 
   /** Answers with the outcome of a change, once it is known. */
-  public static void reply(Exchange exchange, CompletableFuture<CommandOutcome> change) {
+  public static void reply(Exchange exchange, CompletableFuture<AppendOutcome> change) {
     var _ = change.thenAccept(outcome -> exchange.reply(answer(outcome)));
   }
 

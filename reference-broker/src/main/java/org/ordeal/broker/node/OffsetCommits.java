@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Gatherers;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Replica;
 
@@ -24,7 +24,7 @@ public final class OffsetCommits {
 
   private final Replica replica;
   private final Map<Key, ConsumerOffset> waiting = new LinkedHashMap<>();
-  private CompletableFuture<CommandOutcome> next = new CompletableFuture<>();
+  private CompletableFuture<AppendOutcome> next = new CompletableFuture<>();
   private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
   private Set<Key> underWay = Set.of();
   private boolean running;
@@ -35,13 +35,13 @@ public final class OffsetCommits {
   }
 
   /** Commits an offset; the future tells what became of the entry that carries it. */
-  public CompletableFuture<CommandOutcome> commit(ConsumerOffset offset) {
-    CompletableFuture<CommandOutcome> mine;
+  public CompletableFuture<AppendOutcome> commit(ConsumerOffset offset) {
+    CompletableFuture<AppendOutcome> mine;
     synchronized (this) {
       var key = new Key(offset.group(), offset.topic(), offset.queueId());
       if (waiting.remove(key) == null && waiting.size() >= MAX_WAITING) {
         return CompletableFuture.completedFuture(
-            new CommandOutcome.Refused(Cause.BUSY, "Too many offsets wait."));
+            new AppendOutcome.NotStored(Cause.BUSY, "Too many offsets wait."));
       }
       waiting.put(key, offset);
       mine = next;
@@ -71,7 +71,7 @@ public final class OffsetCommits {
 
   private void flush() {
     List<ConsumerOffset> batch;
-    CompletableFuture<CommandOutcome> told;
+    CompletableFuture<AppendOutcome> told;
     synchronized (this) {
       underWay = Set.copyOf(waiting.keySet());
       if (waiting.isEmpty()) {
@@ -85,11 +85,11 @@ public final class OffsetCommits {
     }
     var entries = batch.stream().gather(Gatherers.windowFixed(MAX_OFFSETS)).toList();
     var _ =
-        CommandOutcome.inTurn(entries, replica::commitOffsets)
+        AppendOutcome.inTurn(entries, replica::commitOffsets)
             .whenCompleteAsync(
                 (outcome, failure) -> {
                   told.complete(
-                      failure == null ? outcome : new CommandOutcome.Unknown(failure.toString()));
+                      failure == null ? outcome : new AppendOutcome.Unknown(failure.toString()));
                   flush();
                 });
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.ResponseCode;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.SubscriptionGroup;
@@ -46,7 +46,7 @@ public final class SubscriptionGroups {
   private final Map<SubscriptionGroup, Settings> read =
       Collections.synchronizedMap(new WeakHashMap<>());
 
-  private final Map<String, CompletableFuture<CommandOutcome>> creating = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<AppendOutcome>> creating = new ConcurrentHashMap<>();
 
   public SubscriptionGroups(Replica replica, boolean autoCreate) {
     this.replica = replica;
@@ -134,12 +134,12 @@ public final class SubscriptionGroups {
    *
    * @return completes when that has been tried
    */
-  public CompletableFuture<CommandOutcome> ensure(String group) {
+  public CompletableFuture<AppendOutcome> ensure(String group) {
     if (!autoCreate
         || !isValid(group)
         || replica.subscriptionGroups().containsKey(group)
         || !replica.role().leads()) {
-      return CompletableFuture.completedFuture(new CommandOutcome.Done());
+      return CompletableFuture.completedFuture(AppendOutcome.DONE);
     }
     return creating.computeIfAbsent(
         group,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.ResponseCode;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.Replica;
@@ -60,7 +60,7 @@ public final class Topics {
   private final boolean autoCreate;
   private final Map<String, TopicConfig> builtIn;
   private final Set<String> systemNames;
-  private final Map<String, CompletableFuture<CommandOutcome>> creating = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<AppendOutcome>> creating = new ConcurrentHashMap<>();
 
   public Topics(BrokerSettings settings, Replica replica) {
     this.replica = replica;
@@ -205,16 +205,16 @@ public final class Topics {
   }
 
   /** Creates a readable and writable topic, unless it exists. */
-  public CompletableFuture<CommandOutcome> ensure(String name, int queues) {
+  public CompletableFuture<AppendOutcome> ensure(String name, int queues) {
     return ensure(simple(name, queues, PERM_READ | PERM_WRITE));
   }
 
   /** Creates a topic that nobody asked for by name; calls for the same one share one entry. */
-  public CompletableFuture<CommandOutcome> ensure(TopicConfig topic) {
+  public CompletableFuture<AppendOutcome> ensure(TopicConfig topic) {
     if (find(topic.topicName()) != null) {
-      return CompletableFuture.completedFuture(new CommandOutcome.Done());
+      return CompletableFuture.completedFuture(AppendOutcome.DONE);
     }
-    var mine = new CompletableFuture<CommandOutcome>();
+    var mine = new CompletableFuture<AppendOutcome>();
     var running = creating.putIfAbsent(topic.topicName(), mine);
     if (running != null) {
       return running;
@@ -226,7 +226,7 @@ public final class Topics {
                 (outcome, failure) -> {
                   creating.remove(topic.topicName());
                   mine.complete(
-                      failure == null ? outcome : new CommandOutcome.Unknown(failure.toString()));
+                      failure == null ? outcome : new AppendOutcome.Unknown(failure.toString()));
                 });
     return mine;
   }

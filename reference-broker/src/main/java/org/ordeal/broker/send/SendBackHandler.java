@@ -14,7 +14,7 @@ import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
-import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.TopicConfig;
 
@@ -92,16 +92,14 @@ record SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
   }
 
   private @Nullable Command append(
-      Exchange exchange, CommandOutcome made, StoredMessage message, String target, int level)
+      Exchange exchange, AppendOutcome made, StoredMessage message, String target, int level)
       throws BadRequestException {
     var topic = node.topics().find(target);
-    if (!(made instanceof CommandOutcome.Done) || topic == null) {
+    if (!(made instanceof AppendOutcome.Appended) || topic == null) {
       return AppendResponses.refused(
           ResponseCode.SYSTEM_BUSY, "The topic " + target + " could not be created: " + made);
     }
-    var _ =
-        node.append(List.of(draft(message, topic, level)))
-            .thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
+    AppendResponses.reply(exchange, node.append(List.of(draft(message, topic, level))));
     return null;
   }
 }

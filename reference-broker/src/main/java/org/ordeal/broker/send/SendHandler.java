@@ -23,7 +23,6 @@ import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.TopicConfig;
 
@@ -108,7 +107,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
             .ensure(config)
             .thenAccept(
                 outcome -> {
-                  if (!(outcome instanceof CommandOutcome.Done)) {
+                  if (!(outcome instanceof AppendOutcome.Appended)) {
                     // Nothing of the message itself was tried, whatever became of the topic.
                     refuse(
                         exchange,

@@ -1,9 +1,14 @@
 package org.ordeal.replication.api;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/** Outcome of an append: stored, certainly not stored, or not known. */
+/** Outcome of an append of messages or of a change: stored, certainly not stored, or not known. */
 public sealed interface AppendOutcome {
+
+  /** A change without messages is committed, and applied on this member. */
+  AppendOutcome DONE = new Appended(List.of(), 0);
 
   /**
    * Durable as the flush mode guarantees, and readable on this member.
@@ -47,5 +52,20 @@ public sealed interface AppendOutcome {
     DISK_FULL,
     /** The store has failed or was closed: this node takes no writes until it is restarted. */
     UNAVAILABLE
+  }
+
+  /** Makes changes one after another, until one is not done; returns the last outcome. */
+  static <T> CompletableFuture<AppendOutcome> inTurn(
+      List<T> each, Function<T, CompletableFuture<AppendOutcome>> change) {
+    var all = CompletableFuture.completedFuture(DONE);
+    for (var one : each) {
+      all =
+          all.thenCompose(
+              before ->
+                  before instanceof Appended
+                      ? change.apply(one)
+                      : CompletableFuture.completedFuture(before));
+    }
+    return all;
   }
 }

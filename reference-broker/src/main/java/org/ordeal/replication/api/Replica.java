@@ -39,25 +39,25 @@ public interface Replica extends AutoCloseable {
   /**
    * Creates or replaces a topic; on success the {@link #topicVersion()} has moved on each member.
    */
-  CompletableFuture<CommandOutcome> putTopic(TopicConfig topic);
+  CompletableFuture<AppendOutcome> putTopic(TopicConfig topic);
 
   /** Forgets a topic, its queues and its consumer offsets. Done also if there was none. */
-  CompletableFuture<CommandOutcome> deleteTopic(String topic);
+  CompletableFuture<AppendOutcome> deleteTopic(String topic);
 
   /** Creates or replaces a subscription group. */
-  CompletableFuture<CommandOutcome> putSubscriptionGroup(SubscriptionGroup group);
+  CompletableFuture<AppendOutcome> putSubscriptionGroup(SubscriptionGroup group);
 
   /**
    * Forgets a subscription group and, when asked, its consumer offsets. Done also if there was
    * none.
    */
-  CompletableFuture<CommandOutcome> deleteSubscriptionGroup(String group, boolean withOffsets);
+  CompletableFuture<AppendOutcome> deleteSubscriptionGroup(String group, boolean withOffsets);
 
   /**
    * Sets consumer offsets, all in one entry of the log; a later call wins over an earlier one, also
    * if lower.
    */
-  CompletableFuture<CommandOutcome> commitOffsets(List<ConsumerOffset> offsets);
+  CompletableFuture<AppendOutcome> commitOffsets(List<ConsumerOffset> offsets);
 
   // --- reading what was applied here
 
@@ -188,16 +188,16 @@ public interface Replica extends AutoCloseable {
    * @param member its id, as in {@link Member#id()}; null lets the group choose the most advanced
    *     one
    */
-  CompletableFuture<CommandOutcome> transferLeadership(@Nullable String member);
+  CompletableFuture<AppendOutcome> transferLeadership(@Nullable String member);
 
   /**
    * Adds a member that has been started; done when it has caught up and the new membership is
    * committed, also where it is a member already.
    */
-  CompletableFuture<CommandOutcome> addMember(Member member);
+  CompletableFuture<AppendOutcome> addMember(Member member);
 
   /** Removes a member; done when the new membership is committed. */
-  CompletableFuture<CommandOutcome> removeMember(String member);
+  CompletableFuture<AppendOutcome> removeMember(String member);
 
   /** The members as of the newest configuration entry in this member's log. */
   List<Member> members();

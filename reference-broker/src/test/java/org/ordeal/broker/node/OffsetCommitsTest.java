@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
-import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Replica;
 
 class OffsetCommitsTest {
-  private static final CommandOutcome REFUSED =
-      new CommandOutcome.Refused(Cause.NOT_LEADER, "Member n1 leads.");
+  private static final AppendOutcome REFUSED =
+      new AppendOutcome.NotStored(Cause.NOT_LEADER, "Member n1 leads.");
 
   private final List<List<ConsumerOffset>> entries = new ArrayList<>();
-  private final CompletableFuture<CommandOutcome> first = new CompletableFuture<>();
+  private final CompletableFuture<AppendOutcome> first = new CompletableFuture<>();
 
   /** The first entry waits for {@link #first}, the second is refused, later ones are done. */
   private final OffsetCommits commits =
@@ -34,27 +34,27 @@ class OffsetCommitsTest {
                     return switch (entries.size()) {
                       case 1 -> first;
                       case 2 -> CompletableFuture.completedFuture(REFUSED);
-                      default -> CompletableFuture.completedFuture(new CommandOutcome.Done());
+                      default -> CompletableFuture.completedFuture(AppendOutcome.DONE);
                     };
                   }));
 
-  private CompletableFuture<CommandOutcome> commit(int queueId, long offset) {
+  private CompletableFuture<AppendOutcome> commit(int queueId, long offset) {
     return commits.commit(new ConsumerOffset("group", "topic", queueId, offset));
   }
 
   @Test
   void shouldTellARefusalToAllWhoWaitedForTheEntry() throws Exception {
     var alone = commit(0, 1);
-    var many = new ArrayList<CompletableFuture<CommandOutcome>>();
+    var many = new ArrayList<CompletableFuture<AppendOutcome>>();
     for (int i = 1; i <= 1500; i++) {
       many.add(commit(i, 1));
     }
-    first.complete(new CommandOutcome.Done());
-    assertThat(alone.get(10, TimeUnit.SECONDS)).isInstanceOf(CommandOutcome.Done.class);
+    first.complete(AppendOutcome.DONE);
+    assertThat(alone.get(10, TimeUnit.SECONDS)).isInstanceOf(AppendOutcome.Appended.class);
     for (var each : many) {
       assertThat(each.get(10, TimeUnit.SECONDS)).isEqualTo(REFUSED);
     }
-    assertThat(commit(0, 2).get(10, TimeUnit.SECONDS)).isInstanceOf(CommandOutcome.Done.class);
+    assertThat(commit(0, 2).get(10, TimeUnit.SECONDS)).isInstanceOf(AppendOutcome.Appended.class);
   }
 
   @Test
@@ -62,7 +62,7 @@ class OffsetCommitsTest {
     var _ = commit(0, 1);
     var _ = commit(1, 5);
     var last = commit(1, 6);
-    first.complete(new CommandOutcome.Done());
+    first.complete(AppendOutcome.DONE);
     assertThat(last.get(10, TimeUnit.SECONDS)).isEqualTo(REFUSED);
     assertThat(entries.get(1)).containsExactly(new ConsumerOffset("group", "topic", 1, 6));
   }
@@ -72,7 +72,7 @@ class OffsetCommitsTest {
     var _ = commit(0, 1);
     var _ = commit(1, 5);
     var last = commit(2, 6);
-    first.complete(new CommandOutcome.Done());
+    first.complete(AppendOutcome.DONE);
     assertThat(last.get(10, TimeUnit.SECONDS)).isEqualTo(REFUSED);
     assertThat(entries.get(1)).extracting(ConsumerOffset::queueId).containsExactly(1, 2);
   }
