@@ -18,6 +18,7 @@ import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.DeliveryFigures;
@@ -46,7 +47,7 @@ final class HeadlineTest {
             new Failure("", Map.of(AnomalyKind.TRUNCATED, 4L, AnomalyKind.LOST, 100L)),
             new Failure("", Map.of(AnomalyKind.LOST, 28L)),
             new Failure("", Map.of(AnomalyKind.DIVERGENCE, 1L)),
-            new Failure("", Map.of(), List.of("n1")));
+            new Failure("", Map.of(), List.of("n1"), null, null, null, null, FailureEvidence.NONE));
     assertThat(Headline.all(results))
         .extracting(Headline::what)
         .containsExactly(

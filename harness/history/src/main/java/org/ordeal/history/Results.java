@@ -326,12 +326,7 @@ public record Results(
 
     /** Makes one of messages or of a check. */
     public Failure(String message, Map<AnomalyKind, Long> anomalies) {
-      this(message, anomalies, List.of());
-    }
-
-    /** Makes one without times. */
-    public Failure(String message, Map<AnomalyKind, Long> anomalies, List<String> unrecovered) {
-      this(message, anomalies, unrecovered, null, null, null, null, FailureEvidence.NONE);
+      this(message, anomalies, List.of(), null, null, null, null, FailureEvidence.NONE);
     }
 
     /** Returns the same failure as a known defect or, for null, as a new one. */

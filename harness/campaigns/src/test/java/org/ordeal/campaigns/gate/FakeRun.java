@@ -395,7 +395,8 @@ final class FakeRun {
   FakeRun unrecovered(String... down) {
     verdict = Verdict.FAIL;
     unrecovered = List.of(down);
-    failures.add(new Failure("Down.", Map.of(), unrecovered));
+    failures.add(
+        new Failure("Down.", Map.of(), unrecovered, null, null, null, null, FailureEvidence.NONE));
     return this;
   }
 
