@@ -187,7 +187,7 @@ class CommandLineTest {
     "topologies, dledger",
     "runtimes, process",
     "checks, linearizable-log",
-    "anomalies lost, Look first at",
+    "anomalies lost, Checks",
     "faults power-loss, @keep=0.0",
     "cluster inject, kill:master"
   })
@@ -222,7 +222,7 @@ class CommandLineTest {
         .doesNotContain("ordeal dev", "DEFAULT-VALUE", "--dir");
     assertThat(pages.resolve("faults.md")).content().contains("## power-loss", "| `:one-way` |");
     assertThat(pages.resolve("workloads.md")).content().contains("## durability");
-    assertThat(pages.resolve("anomalies.md")).content().contains("## lost", "Look first at");
+    assertThat(pages.resolve("anomalies.md")).content().contains("## lost", "Checks");
   }
 
   @Test

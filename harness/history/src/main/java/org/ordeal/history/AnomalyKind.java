@@ -192,44 +192,6 @@ public enum AnomalyKind {
     };
   }
 
-  /** Returns the usual causes in a broker, a phrase each; empty where there is no usual one. */
-  public List<String> suspects() {
-    return switch (this) {
-      case LOST -> List.of("the flush mode", "a power loss of the master that acknowledged");
-      case UNREADABLE, OFFSET_GAP, POLL_SKIP, NONMONOTONIC_POLL, SKIPPED_BY_TAG, DAMAGED_STORE ->
-          List.of("the consume queue and its recovery");
-      case NOT_FOUND, NOT_FOUND_BY_KEY -> List.of("the index and its recovery");
-      case TRUNCATED, DIVERGENCE, TORN_BATCH ->
-          List.of("a new master that lacks entries", "the truncation of a slave");
-      case INCONSISTENT_OFFSET,
-          NONMONOTONIC_OFFSET,
-          STALE_READ,
-          END_OFFSET_REGRESSION,
-          NOT_LINEARIZABLE ->
-          List.of("a former master that still serves");
-      case CONSUMED_THEN_LOST -> List.of("reads of unreplicated or unsynced messages");
-      case DUPLICATE -> List.of("retries inside the broker", "a replay after a fail-over");
-      case UNEXPECTED -> List.of("torn writes", "reused files");
-      case ABORTED_READ -> List.of("an error that does not prove that nothing was stored");
-      case GROUP_OFFSET_REGRESSION, NEVER_DELIVERED, SKIPPED, GONE_AFTER_RESTART ->
-          List.of("state that is in memory only, or on one broker only");
-      case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> List.of("the queue's lock after a fail-over");
-      case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
-          List.of("the record that ends a half message, after a crash or a fail-over");
-      case EARLY_DELIVERY, RECALLED_VISIBLE -> List.of("clocks", "the timer after a fail-over");
-      case VANISHED, RESURRECTED -> List.of("how slaves receive topics and groups");
-      case FORGOTTEN -> List.of("what checkpoints and snapshots leave out");
-      case ACKNOWLEDGED_UNDER_HOLD ->
-          List.of("the wait for the flush or for the slaves", "a timeout that counts as success");
-      case UNSERVED_READS -> List.of("slaveReadEnable");
-      case NOT_DURABLE -> List.of("the wait for the flush", "a new log file", "a failed sync");
-      case NOT_SERVING, DOES_NOT_START, HANGS -> List.of("the server's log");
-      case DUPLICATE_BY_CLIENT, STORED_ELSEWHERE, OTHER -> List.of();
-      case CONFLICTING_MEMBERS, UNPROCESSED, UNFINISHED, UNCONSUMED -> List.of("the consumer");
-      case DROPPED, UNACCEPTED, REPEATED_EFFECT, OUT_OF_ORDER, CHECK_FAILED -> List.of();
-    };
-  }
-
   /** Finds an anomaly by its name in documents. */
   public static Optional<AnomalyKind> named(String id) {
     return Arrays.stream(values()).filter(kind -> kind.id.equals(id)).findFirst();

@@ -141,7 +141,6 @@ enum HelpTopic {
             ? ""
             : " A fault can waive it where the configuration guarantees nothing.";
     return new Item(kind.id(), kind.meaning() + waiver)
-        .with("Look first at", kind.suspects())
         .with(
             "Checks", HistoryChecks.byName().keySet().stream().filter(kind::isReportedBy).toList());
   }

@@ -31,7 +31,7 @@ import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
 
 /** Reads the brokers of a Compose file into its manifest, by the Compose Specification. */
-final class ComposeServices {
+record ComposeServices(Manifest manifest, YamlValue document) {
 
   /** {@code [[ADDRESS:]PUBLISHED:]PORT[/PROTOCOL]}. */
   private static final Pattern PORT = Pattern.compile("(?:(?:.*:)?(\\d{1,5}):)?(\\d{1,5})(/\\w+)?");
@@ -41,18 +41,12 @@ final class ComposeServices {
 
   private static final String CONFIGURATION = ".*(\\.(conf|properties|json|xml|ya?ml|sh)|/conf/?)";
 
-  private final Manifest manifest;
-  private final YamlValue document;
-  private final Map<String, YamlValue> services;
-
-  ComposeServices(Manifest manifest, YamlValue document) {
-    this.manifest = manifest;
-    this.document = document;
-    this.services = document.at("services").fields();
+  private Map<String, YamlValue> services() {
+    return document.at("services").fields();
   }
 
   void read() {
-    if (!services.isEmpty() && document.at("include").isPresent()) {
+    if (!services().isEmpty() && document.at("include").isPresent()) {
       manifest.partialServices().add("");
     }
     document
@@ -65,7 +59,7 @@ final class ComposeServices {
                 manifest.embedded().add(new Embedded(name, name, text.text(), text.firstLine()));
               }
             });
-    services.forEach(this::service);
+    services().forEach(this::service);
   }
 
   private void service(String name, YamlValue service) {
@@ -219,8 +213,8 @@ final class ComposeServices {
   }
 
   private Hosts hosts(String name, YamlValue broker) {
-    if (services.values().stream().anyMatch(other -> other.at("extends").isPresent())
-        || services.values().stream()
+    if (services().values().stream().anyMatch(other -> other.at("extends").isPresent())
+        || services().values().stream()
             .anyMatch(other -> other.at("network_mode").text().matches("(service|container):.*"))) {
       return Hosts.UNKNOWN;
     }
@@ -233,7 +227,7 @@ final class ComposeServices {
                 .map(network -> document.at("networks", network))
                 .anyMatch(network -> network.at("external").isPresent());
     return new ComposeHosts(
-        services.entrySet().stream()
+        services().entrySet().stream()
             .map(other -> seen(other.getKey(), other.getValue(), broker))
             .toList(),
         own,
