@@ -40,11 +40,18 @@ import org.ordeal.faults.disk.control.ControlSecret;
  * <p>Every request carries the daemon's {@linkplain org.ordeal.faults.disk.control.ControlSecret
  * secret}; any other is refused.
  */
-public record DiskControl(URI address, ControlSecret secret, HttpClient client)
-    implements AutoCloseable {
+public class DiskControl implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final URI address;
+  private final ControlSecret secret;
+  private final HttpClient client =
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .connectTimeout(Duration.ofSeconds(5))
+          .build();
 
   /**
    * A control for the daemon at an address such as {@code http://127.0.0.1:7777}; does not connect
@@ -52,14 +59,13 @@ public record DiskControl(URI address, ControlSecret secret, HttpClient client)
    *
    * @param secret that the daemon at this address has made
    */
-  public static DiskControl connect(URI address, ControlSecret secret) {
-    return new DiskControl(
-        address,
-        secret,
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(5))
-            .build());
+  public DiskControl(URI address, ControlSecret secret) {
+    this.address = address;
+    this.secret = secret;
+  }
+
+  public URI address() {
+    return address;
   }
 
   /** Creates and mounts a disk. It serves when this returns. */
@@ -184,7 +190,8 @@ public record DiskControl(URI address, ControlSecret secret, HttpClient client)
     return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private String call(String method, String path, @Nullable Object body) throws DiskException {
+  /** Sends one request, and returns the body of its answer. */
+  public String call(String method, String path, @Nullable Object body) throws DiskException {
     try {
       HttpRequest.Builder request =
           HttpRequest.newBuilder(address.resolve(path))

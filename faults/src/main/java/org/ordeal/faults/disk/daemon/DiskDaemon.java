@@ -136,8 +136,7 @@ public record DiskDaemon(Process process, DiskControl control) implements AutoCl
     if (address == null || secret == null) {
       throw new IOException("The disk daemon ended, or did not say where it listens.");
     }
-    return DiskControl.connect(
-        URI.create(address.substring(DiskMain.READY.length()).trim()), secret);
+    return new DiskControl(URI.create(address.substring(DiskMain.READY.length()).trim()), secret);
   }
 
   /**

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +29,7 @@ import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.WriteBackPolicy;
+import org.ordeal.faults.disk.control.ControlSecret;
 import org.ordeal.faults.disk.daemon.DiskSelfTest.SelfTestStep;
 
 /** The canary: quiet on sound disks, and not to be fooled by those that are not. */
@@ -91,21 +90,26 @@ class DiskSelfTestIT {
 
   /** The daemon's control, but for what {@code instead} answers. */
   private static DiskControl fooled(BiFunction<String, Object[], @Nullable Object> instead) {
-    return (DiskControl)
-        Proxy.newProxyInstance(
-            DiskControl.class.getClassLoader(),
-            new Class<?>[] {DiskControl.class},
-            (_, method, arguments) -> {
-              Object answer = arguments == null ? null : instead.apply(method.getName(), arguments);
-              if (answer != null) {
-                return answer;
-              }
-              try {
-                return method.invoke(control, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getTargetException();
-              }
-            });
+    return new DiskControl(control.address(), ControlSecret.create()) {
+      @Override
+      public DiskInfo disk(String disk) throws DiskException {
+        return instead.apply("disk", new Object[] {disk}) instanceof DiskInfo told
+            ? told
+            : control.disk(disk);
+      }
+
+      @Override
+      public PowerLossReport powerLoss(PowerLoss cut) throws DiskException {
+        return instead.apply("powerLoss", new Object[] {cut}) instanceof PowerLossReport told
+            ? told
+            : control.powerLoss(cut);
+      }
+
+      @Override
+      public String call(String method, String path, @Nullable Object body) throws DiskException {
+        return control.call(method, path, body);
+      }
+    };
   }
 
   @Test

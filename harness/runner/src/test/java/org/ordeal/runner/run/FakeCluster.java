@@ -1,7 +1,7 @@
 package org.ordeal.runner.run;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
+import com.google.common.base.Suppliers;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +13,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CyclicBarrier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
@@ -26,6 +28,7 @@ import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.faults.disk.control.ControlSecret;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.disk.daemon.DiskSelfTest.SelfTestStep;
 import org.ordeal.history.BrokerRole;
@@ -124,23 +127,30 @@ final class FakeCluster implements RunningCluster {
   /** Disks that can be asked whether they are there, and be written back. */
   @Override
   public Optional<DiskControl> disks() {
-    InvocationHandler answer =
-        (proxy, method, arguments) -> {
-          if (world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS
-              || method.getName().equals("statistics")) {
-            throw new DiskException("The disk daemon does not answer.");
-          }
-          if (method.getName().equals("sync")) {
-            world.writtenBack.add(arguments[0] + (world.loadBegan ? " under load" : ""));
-          }
-          return List.of();
-        };
-    return launch.provisions().disks() != null
-        ? Optional.of(
-            (DiskControl)
-                Proxy.newProxyInstance(
-                    DiskControl.class.getClassLoader(), new Class<?>[] {DiskControl.class}, answer))
-        : Optional.empty();
+    return launch.provisions().disks() != null ? Optional.of(disks.get()) : Optional.empty();
+  }
+
+  private final Supplier<DiskControl> disks = Suppliers.memoize(FakeDisks::new);
+
+  private final class FakeDisks extends DiskControl {
+    FakeDisks() {
+      super(URI.create("http://127.0.0.1"), ControlSecret.create());
+    }
+
+    @Override
+    public void sync(String disk) throws DiskException {
+      super.sync(disk);
+      world.writtenBack.add(disk + (world.loadBegan ? " under load" : ""));
+    }
+
+    @Override
+    public String call(String method, String path, @Nullable Object body) throws DiskException {
+      if (world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS
+          || path.endsWith("/statistics")) {
+        throw new DiskException("The disk daemon does not answer.");
+      }
+      return "[]";
+    }
   }
 
   @Override
