@@ -49,6 +49,7 @@ known:
   - {finding: early-timers, anomalies: 500}
   - {finding: refused-timers, messages: 20, anomalies: 20}
   - {finding: skipped-timers, messages: 5, anomalies: 5}
+  - {finding: overdue-timers, messages: 12, anomalies: 50}
   - {finding: replayed-timers, anomalies: 150}
   - {finding: dropped-timers, anomalies: 50}
   - {finding: ignored-recall, anomalies: 50}
@@ -58,6 +59,7 @@ known:
   - {finding: torn-queue-entry, messages: 32, anomalies: 20}
   - {finding: torn-message, anomalies: 10}
   - {finding: forgotten-keys, anomalies: 2000}
+  - {finding: early-master, messages: 25, anomalies: 2}
   - {finding: short-queues, messages: 200, anomalies: 400}
   - {finding: other-queues, anomalies: 200}
   - {finding: revived-queue-entries, anomalies: 100}

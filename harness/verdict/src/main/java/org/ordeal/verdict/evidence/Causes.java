@@ -149,10 +149,11 @@ public final class Causes {
               .filter(one -> one.anomaly() != kind && one.count().reason().equals(kind.id()))
               .map(Violation::message)
               .collect(toCollection(HashSet::new));
-      List<Incident> missing = found.get(kind);
+      List<Incident> missing = found.getOrDefault(kind, List.of());
       for (Incident one : found.values().stream().flatMap(List::stream).toList()) {
         Anomaly seen = one.anomaly();
-        if (missing != null
+        // A used offset hides only its own message.
+        if (!missing.stream().allMatch(plain -> plain.isIn(Incident.LogPart.SHADOWED))
             && one.toNanos() == Long.MAX_VALUE
             && held.remove(seen.details().message())) {
           var gone =

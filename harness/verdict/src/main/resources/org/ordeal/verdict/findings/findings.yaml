@@ -460,6 +460,54 @@
       guarantee: *at-least-once-zh
       upstream: "#8980 加入了该限制，以及关闭它的配置项。"
 
+- id: overdue-timers
+  title: A restart drops the timers with which a master was behind
+  assessment:
+    harm: UNDELIVERED
+    likelihood: OCCASIONAL
+    needs: A DLedger master stops while overdue timers wait for its timer wheel, and becomes master again.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [dledger], unless: {timerWheelEnable: "false"}}
+  signatures:
+    runs: # A master logs its backlog every 10 to 13 s: after the timer was set, or before.
+      - anomalies: [never-delivered]
+        message: TIMER
+        match: [{observed: only-in-log}, {stage: retry}]
+        most: 50
+        trace: &timer-backlog '^(?<time>\S+ \S+) INFO TimerFlushService - \[SYNC_MASTER]Timer progress-check.* enqPutQueue:\d{3,}'
+        traceSeconds: -13
+        fault: {effects: [ends-process], hits: LEADER, withinSeconds: 25}
+      - anomalies: [never-delivered]
+        message: TIMER
+        match: [{observed: only-in-log}, {stage: retry}]
+        most: 50
+        trace: *timer-backlog
+        traceSeconds: 13
+        fault: {effects: [ends-process], hits: LEADER, withinSeconds: 13}
+  fact: IN_LOG
+  remedy:
+    text: No remedy is known. Before a planned restart, wait until the master's store.log shows enqPutQueue:0.
+  analysis:
+    effect: The broker never delivers these timers. The checkpoint of a pop is a timer too, so a popped message that was not acknowledged never comes again.
+    cause: "`TimerMessageStore` moves the time of its wheel on while older timers still wait to enter it (line 1533 in 5.5.1). That is safe only because it delivers an overdue timer at once, which it does only if `shouldRunningDequeue` is set (line 1484). A DLedger broker sets that when it becomes master, but it reads the waiting timers from its start, since it has the `brokerRole` of its file (line 695). So it puts them into slots before the stored time of the wheel (line 342), and never reads these slots."
+    seen: Seen once, on a busy machine. The master was killed with 613 timers waiting, and dropped 4 timers and 17 retries. Its timer log has the 4 timers in slots 4 to 8 s before the time at which it went on.
+    diagram: |
+      Note over Master: wheel at 10, a timer for 5 waits, restart
+      Master->>Wheel: not yet elected, so into slot 5
+      Note over Wheel: goes on at 10
+    chinese:
+      title: 重启会丢弃 Master 积压的定时消息
+      effect: Broker 永远不投递这些定时消息。Pop 的检查点也是定时消息，因此已 Pop 但未确认的消息不再投递。
+      cause: "较早的定时消息仍在等待进入时间轮时，`TimerMessageStore` 就推进时间轮的时间（5.5.1 第 1533 行）。这之所以安全，是因为它会立即投递已过期的消息，但前提是 `shouldRunningDequeue` 已设置（第 1484 行）。DLedger Broker 成为 Master 时才设置它，却因沿用配置文件中的 `brokerRole`，一启动就读取等待中的消息（第 695 行）。于是这些消息被放入早于时间轮已保存时间（第 342 行）的槽位，而这些槽位不会再被读取。"
+      seen: 在繁忙的机器上出现过一次。Master 被杀时有 613 条定时消息在等待，丢弃了 4 条定时消息和 17 次重试。在其定时日志中，这 4 条消息的槽位比恢复读取的时间早 4 至 8 秒。
+      remedy: 尚无已知对策。计划重启之前，请等到 Master 的 store.log 显示 enqPutQueue:0。
+      needs: 已过期的定时消息仍在等待进入时间轮时，DLedger Master 停止，随后再次成为 Master。
+      guarantee: *at-least-once-zh
+      upstream: 我们尚未查找相关报告。
+
 - id: early-timers
   title: Timers in RocksDB fire early
   assessment:
@@ -1471,7 +1519,7 @@
   assessment:
     harm: UNDELIVERED
     likelihood: OCCASIONAL
-    needs: All brokers crash, and one of them is elected while it still dispatches its log.
+    needs: A broker is elected just after its start, and gets a send before it has become master.
     guarantee: *dledger
     status: UNREPORTED
   releases: {since: 5.2.0, seen: [5.5.1]}
@@ -1481,15 +1529,20 @@
     runs:
       - anomalies: [unreadable]
         message: SHADOWED
-        trace: Begin handling broker role change term=\d+ role=LEADER currStoreRole=A?SYNC_MASTER
+        trace: &elected-at-start Begin handling broker role change term=\d+ role=LEADER currStoreRole=A?SYNC_MASTER
+        fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0}
+      - anomalies: [torn-batch] # its missing messages are a failure of their own
+        beside: inconsistent-offset
+        most: 2
+        trace: *elected-at-start
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0}
   fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
     effect: The first messages after a restart are acknowledged at the offsets of older messages. No broker ever serves them.
-    cause: "`DLedgerRoleChangeHandler` waits until the log is dispatched, and only then calls `recoverTopicQueueTable` and makes the broker a master. But a broker that is elected before it has handled any other change of role still has the `brokerRole` of its file, so it takes sends during that wait. It takes their offsets from queues that its recovery has cut (see `short-queues`), and `ConsumeQueue` later skips them as repeated."
-    seen: Seen once, in `ordeal test` on a busy machine. The wait took 7 s, and 21 messages were never served. The specification below has that event, and was not run.
+    cause: "`DLedgerRoleChangeHandler` waits until the log is dispatched, and only then calls `recoverTopicQueueTable` and makes the broker a master. But a broker that is elected before it has handled any other change of role still has the `brokerRole` of its file, so it takes sends during that wait. It takes their offsets from queues that its recovery has cut (see `short-queues`), and `ConsumeQueue` later skips them as repeated. A clean restart is enough: `recoverTopicQueueTable` (line 90 in 5.5.1) forgets the offset of a send that is not yet dispatched, and the next send gets it again."
+    seen: Seen twice on a busy machine. A clean restart cost the first message of a batch. After a power loss, the wait took 7 s, and 21 messages were never served. The specification below has that event, and was not run.
     run:
       system: rocketmq:5.5.1
       cluster: {topology: dledger, flush: async, nameServers: 1}
@@ -1503,10 +1556,10 @@
     chinese:
       title: 启动时即当选的 DLedger Broker 分配已用过的位点
       effect: 重启后最初的消息以旧消息的位点得到确认，任何 Broker 都不会返回它们。
-      cause: "`DLedgerRoleChangeHandler` 等待日志分发完毕，然后才调用 `recoverTopicQueueTable` 并把 Broker 切换为 Master。但尚未处理过其他角色变更就当选的 Broker 仍使用配置文件中的 `brokerRole`，因此在等待期间就接受发送。位点取自恢复时被截断的队列（见 `short-queues`），随后 `ConsumeQueue` 把这些消息当作重复项跳过。"
-      seen: 在繁忙的机器上运行 `ordeal test` 时出现过一次。等待持续 7 秒，21 条消息始终无法读取。下面的运行规格包含该事件，但尚未运行。
+      cause: "`DLedgerRoleChangeHandler` 等待日志分发完毕，然后才调用 `recoverTopicQueueTable` 并把 Broker 切换为 Master。但尚未处理过其他角色变更就当选的 Broker 仍使用配置文件中的 `brokerRole`，因此在等待期间就接受发送。位点取自恢复时被截断的队列（见 `short-queues`），随后 `ConsumeQueue` 把这些消息当作重复项跳过。正常重启也足以触发：`recoverTopicQueueTable`（5.5.1 第 90 行）会忘记尚未分发的消息的位点，下一次发送将再次得到该位点。"
+      seen: 在繁忙的机器上出现过两次。一次正常重启使一个批次的第一条消息无法读取。一次断电之后，等待持续 7 秒，21 条消息始终无法读取。下面的运行规格包含该事件，但尚未运行。
       remedy: 尚无已知对策。
-      needs: 所有 Broker 崩溃，其中一个在分发日志期间当选。
+      needs: Broker 刚启动就当选，并在成为 Master 之前收到发送请求。
       guarantee: *dledger-zh
 
 - id: other-queues

@@ -197,4 +197,34 @@ class SameCauseTest {
         .extracting(one -> one.anomaly().details().message())
         .containsOnly("9697ms-29#1", "10000ms-996#22", "6926ms-30#11");
   }
+
+  /**
+   * A real run, with three changes. One missing timer was due during the first restart, before
+   * which the master had no backlog. One is a delay level. No broker was elected at its start.
+   */
+  @Test
+  void shouldCallNewWhatNoBacklogAndNoEarlyElectionExplains() throws IOException {
+    Path real = Path.of("src/test/signatures/dledger-restarts");
+    Files.copy(real.resolve("run.json"), directory.resolve("run.json"));
+    Files.writeString(
+        directory.resolve("evidence.json"),
+        Files.readString(real.resolve("evidence.json")).replace("Role=ASYNC_MASTER", "Role=SLAVE"));
+    String send = "\"f\":\"send\",\"value\":\"";
+    try (var in = new GZIPInputStream(Files.newInputStream(real.resolve("history.jsonl.gz")))) {
+      Files.writeString(
+          directory.resolve("history.jsonl"),
+          new String(in.readAllBytes(), UTF_8)
+              .replace(send + "8408ms-815#15", "SWAPPED")
+              .replace(send + "6552ms-32#2", send + "8408ms-815#15")
+              .replace("SWAPPED", send + "6552ms-32#2")
+              .replace("1217ms-815#16", "1000ms-815#16"));
+    }
+
+    assertThat(judge(directory).failures())
+        .filteredOn(Failure::isNew)
+        .flatMap(one -> one.evidence().incidents())
+        .extracting(one -> one.anomaly().details().message())
+        .contains("8408ms-815#15", "1000ms-815#16", "562#15-0of9", "562#15")
+        .doesNotContain("1523ms-393#19", "3822ms-542#23");
+  }
 }
