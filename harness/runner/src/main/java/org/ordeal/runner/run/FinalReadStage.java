@@ -190,8 +190,11 @@ record FinalReadStage(
         missing.isEmpty() ? List.of() : checks.judge(history, CheckBudget.standard()).values();
     boolean lacks = results.stream().anyMatch(WorkloadChecks::missesMessages);
     boolean inLogs = searchFiles(missing);
+    // The closing restart would test nothing of a user's program, which has ended.
     boolean closes =
-        inspects && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage);
+        inspects
+            && plan.instances().isEmpty()
+            && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage);
     // If no log has them, the closing restart suffices to show that they stay missing.
     if (lacks && (inLogs || !closes || !canSearchFiles())) {
       closes &= repeatAfterRestart(recovery, timeout);
