@@ -2,6 +2,7 @@ package org.ordeal.faults.toxiproxy.link;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
@@ -9,8 +10,12 @@ import java.util.function.Consumer;
  * during the call only, and must not throw.
  */
 public interface LinkTap {
-  /** The address that the client has dialled, and the ways on to both sides. */
-  record LinkEnds(InetSocketAddress dialled, Consumer<byte[]> server, Consumer<byte[]> client) {}
+  /** The address that the client has dialled, the ways on to both sides, and the tap's thread. */
+  record LinkEnds(
+      InetSocketAddress dialled,
+      Consumer<byte[]> server,
+      Consumer<byte[]> client,
+      ScheduledExecutorService thread) {}
 
   /** Called first. If it returns true, only the bytes that the tap gives to the ends pass. */
   default boolean takesOver(LinkEnds ends) {

@@ -65,7 +65,8 @@ public final class ToxicLink implements ChunkSink {
                 bytes -> pass(Unpooled.wrappedBuffer(bytes)),
                 bytes -> {
                   var _ = source.writeAndFlush(Unpooled.wrappedBuffer(bytes));
-                }));
+                },
+                source.eventLoop()));
     answers.tapForwards = tapForwards;
     var _ = source.closeFuture().addListener(_ -> tap.closed());
   }

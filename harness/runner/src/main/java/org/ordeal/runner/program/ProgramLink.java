@@ -1,5 +1,6 @@
 package org.ordeal.runner.program;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.ordeal.runner.program.WireDecoder.text;
 
 import java.net.InetSocketAddress;
@@ -43,6 +44,7 @@ final class ProgramLink implements LinkTap {
   /** The requests whose next answer is lost. */
   private final Set<Integer> unanswered = new HashSet<>();
 
+  private final Set<Integer> sends = new HashSet<>();
   private final Set<Integer> pulls = new HashSet<>();
   private @Nullable LinkEnds ends;
 
@@ -110,7 +112,7 @@ final class ProgramLink implements LinkTap {
       var header =
           WireFormat.header(ResponseCode.SERVICE_NOT_AVAILABLE, request.opaque(), 1, Map.of());
       header.put("remark", "service not available now (provoked by Ordeal)");
-      toClient(WireFormat.frame(header, new byte[0], request.binary()));
+      reply(request.opaque(), WireFormat.frame(header, new byte[0], request.binary()));
       return;
     }
     for (int copies = fate == SendFate.REPEATED ? 2 : 1; copies > 0; copies--) {
@@ -131,6 +133,7 @@ final class ProgramLink implements LinkTap {
       requireJudged(topic, topic.matches("(?i)(%RETRY%|%DLQ%|rmq_sys_trace).*"));
       return SendFate.NORMAL;
     }
+    sends.add(send.opaque());
     SendFate fate = provocations.next(source, topic);
     if (fate == SendFate.UNANSWERED || fate == SendFate.REPEATED) {
       unanswered.add(send.opaque());
@@ -157,12 +160,23 @@ final class ProgramLink implements LinkTap {
       if (answer.code() == RequestCode.CHECK_TRANSACTION_STATE) {
         log.add(new TransactionChecked(clock.getAsLong(), text(answer, "msgId")));
       }
-    } else if (unanswered.remove(answer.opaque())) {
-      return;
-    } else if (pulls.remove(answer.opaque()) && answer.succeeded()) {
-      replaceStoreHosts(ByteBuffer.wrap(frame), frame.length - answer.body().length);
+      toClient(frame);
+    } else if (!unanswered.remove(answer.opaque())) {
+      if (pulls.remove(answer.opaque()) && answer.succeeded()) {
+        replaceStoreHosts(ByteBuffer.wrap(frame), frame.length - answer.body().length);
+      }
+      reply(answer.opaque(), frame);
     }
-    toClient(frame);
+  }
+
+  private void reply(int opaque, byte[] frame) {
+    long delay = sends.remove(opaque) ? provocations.answerDelayNanos() : 0;
+    if (delay == 0) {
+      toClient(frame);
+    } else {
+      var _ =
+          Objects.requireNonNull(ends).thread().schedule(() -> toClient(frame), delay, NANOSECONDS);
+    }
   }
 
   /** Old clients ask for a retry at the address inside a message, which must be this link's. */
@@ -177,7 +191,9 @@ final class ProgramLink implements LinkTap {
   }
 
   private void toClient(byte[] frame) {
-    decoder.answer(ByteBuffer.wrap(frame));
-    Objects.requireNonNull(ends).client().accept(frame);
+    if (log.open.contains(source)) {
+      decoder.answer(ByteBuffer.wrap(frame));
+      Objects.requireNonNull(ends).client().accept(frame);
+    }
   }
 }

@@ -45,6 +45,7 @@ final class Provocations {
   private final Map<String, FateUntil> producers = new HashMap<>();
   private final LongSupplier clock;
   private boolean active;
+  private long answerDueNanos;
 
   Provocations(LongSupplier clock) {
     this.clock = clock;
@@ -60,6 +61,17 @@ final class Provocations {
   synchronized boolean complete() {
     return !producers.isEmpty()
         && producers.values().stream().allMatch(one -> one.fate == SendFate.NORMAL);
+  }
+
+  /**
+   * Returns how long the next answer to a send must wait, up to 1 s. Like a busy broker, this holds
+   * producers without a rate of their own to 200 sends a second, which Ordeal can record.
+   */
+  synchronized long answerDelayNanos() {
+    long second = Duration.ofSeconds(1).toNanos();
+    long now = clock.getAsLong();
+    answerDueNanos = Math.clamp(answerDueNanos + second / 200, now - second, now + second);
+    return Math.max(0, answerDueNanos - now);
   }
 
   synchronized SendFate next(WireSource source, String topic) {

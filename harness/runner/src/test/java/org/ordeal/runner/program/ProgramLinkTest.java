@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -34,7 +36,7 @@ class ProgramLinkTest {
   @TempDir private Path directory;
   private final List<WireCommand> atBroker = new ArrayList<>();
   private final List<WireCommand> atClient = new ArrayList<>();
-  private long nanos;
+  private long nanos = 1_000_000_000;
   private final Provocations provocations = new Provocations(() -> nanos);
   private WireLog log;
   private ProgramLink link;
@@ -51,7 +53,8 @@ class ProgramLinkTest {
             log,
             provocations,
             () -> nanos);
-    link.takesOver(new LinkEnds(DIALLED, into(atBroker), into(atClient)));
+    link.takesOver(
+        new LinkEnds(DIALLED, into(atBroker), into(atClient), ForkJoinPool.commonPool()));
   }
 
   @AfterEach
@@ -84,6 +87,12 @@ class ProgramLinkTest {
   private void send(String topic, int copies, Integer... answers) {
     assertThat(ask(RequestCode.SEND_MESSAGE_V2, Map.of("b", topic))).isEqualTo(copies);
     assertThat(atClient).extracting(WireCommand::code).containsExactly(answers);
+  }
+
+  @Test
+  void shouldDelayOnlyTheAnswersOfAFlood() {
+    var delays = LongStream.generate(provocations::answerDelayNanos).limit(999).boxed().toList();
+    assertThat(delays).isSorted().endsWith(1_000_000_000L).filteredOn(one -> one == 0).hasSize(200);
   }
 
   @Test
