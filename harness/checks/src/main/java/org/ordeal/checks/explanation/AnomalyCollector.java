@@ -134,12 +134,14 @@ public final class AnomalyCollector {
     return failures().isEmpty();
   }
 
-  /** Returns the counts of anomalies by name, without those that clients caused. */
-  public Map<String, Long> failures() {
-    Map<String, Long> failures = new TreeMap<>();
-    kept.keySet().forEach(kind -> failures.put(kind.id(), count(kind.id())));
-    failures.remove(AnomalyKind.DUPLICATE_BY_CLIENT.id());
-    return failures;
+  /** Lists the counts of anomalies by name, without those that clients caused. */
+  public String failures() {
+    return kept.keySet().stream()
+        .filter(kind -> kind != AnomalyKind.DUPLICATE_BY_CLIENT)
+        .map(AnomalyKind::id)
+        .sorted()
+        .map(id -> count(id) + " " + id)
+        .collect(joining(", "));
   }
 
   /** Counts something that is no anomaly. */
@@ -171,11 +173,7 @@ public final class AnomalyCollector {
     Verdict verdict = Verdict.of(!none(), inconclusive != null);
     String reason =
         switch (verdict) {
-          case FAIL ->
-              all().get(0).summary()
-                  + failures().entrySet().stream()
-                      .map(kind -> kind.getValue() + " " + kind.getKey())
-                      .collect(joining(", ", " In all: ", "."));
+          case FAIL -> all().get(0).summary() + " In all: " + failures() + ".";
           case UNKNOWN -> String.valueOf(inconclusive);
           case PASS -> passed;
         };

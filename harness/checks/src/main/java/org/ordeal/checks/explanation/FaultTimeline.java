@@ -3,11 +3,9 @@ package org.ordeal.checks.explanation;
 import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
 import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
 
-import com.carrotsearch.hppc.LongArrayList;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -95,9 +93,7 @@ public final class FaultTimeline {
   private final Map<String, Replicas> groups = new TreeMap<>();
   private final Map<String, Replicas> byNode = new HashMap<>();
   private final NavigableMap<Long, String> started = new TreeMap<>();
-  private final LongArrayList sampleNanos = new LongArrayList();
-  private final LongArrayList samplePositions = new LongArrayList();
-  private long sampledNanos = Long.MIN_VALUE / 2;
+  private final NavigableMap<Long, Long> samples = new TreeMap<>();
 
   /** The age of what a fault is assumed to take, if nobody can read the logs. */
   private @Nullable Duration assumed;
@@ -314,10 +310,8 @@ public final class FaultTimeline {
   /** Takes the next event. */
   private void take(Operation operation, long position) {
     long nanos = operation.time();
-    if (nanos - sampledNanos >= RESOLUTION_NANOS) {
-      sampleNanos.add(nanos);
-      samplePositions.add(position);
-      sampledNanos = nanos;
+    if (samples.isEmpty() || nanos - samples.lastKey() >= RESOLUTION_NANOS) {
+      samples.put(nanos, position);
     }
     if (operation.byNemesis()) {
       take(ClusterEvent.of(operation), nanos, position);
@@ -414,8 +408,8 @@ public final class FaultTimeline {
   /** Returns the first position whose acknowledgement may be unsynced when a fault begins. */
   private long reach(FaultInfo fault, long nanos, long now) {
     long from = unsyncedSince(fault, nanos) - RESOLUTION_NANOS;
-    int first = Math.abs(Arrays.binarySearch(sampleNanos.buffer, 0, sampleNanos.size(), from) + 1);
-    return first == sampleNanos.size() ? now : samplePositions.get(first);
+    var first = samples.higherEntry(from);
+    return first == null ? now : first.getValue();
   }
 
   private long unsyncedSince(FaultInfo fault, long nanos) {

@@ -145,12 +145,7 @@ final class Replicas {
 
   /** Returns whether the leadership that began at a position may lack what another node stored. */
   boolean tookOver(long lead, Disappearance gone) {
-    Optional<String> storer =
-        acknowledgements.entrySet().stream()
-            .filter(node -> gone.storedAt() >= 0 && node.getValue().get((int) gone.storedAt()))
-            .map(Map.Entry::getKey)
-            .findAny()
-            .or(() -> leaderAt(gone.sentAt()));
+    Optional<String> storer = acknowledger(gone).or(() -> leaderAt(gone.sentAt()));
     if (storer.isPresent() && storer.equals(leads.get(lead))) {
       return false;
     }
@@ -191,13 +186,15 @@ final class Replicas {
   /** Returns whether it is a message that a member acknowledged, or had in its log at any time. */
   boolean stored(Disappearance gone) {
     String message = gone.message();
-    if (message == null) {
-      return false;
-    }
-    MessageSet.Id id = MessageSet.Id.of(message);
-    return acknowledgements.values().stream()
-            .anyMatch(ofNode -> gone.storedAt() >= 0 && ofNode.get((int) gone.storedAt()))
-        || named.contains(id);
+    return message != null
+        && (acknowledger(gone).isPresent() || named.contains(MessageSet.Id.of(message)));
+  }
+
+  private Optional<String> acknowledger(Disappearance gone) {
+    return acknowledgements.entrySet().stream()
+        .filter(node -> gone.storedAt() >= 0 && node.getValue().get((int) gone.storedAt()))
+        .map(Map.Entry::getKey)
+        .findAny();
   }
 
   boolean wasRead() {

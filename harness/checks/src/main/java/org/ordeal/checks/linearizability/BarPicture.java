@@ -1,11 +1,9 @@
 package org.ordeal.checks.linearizability;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.history.Operation;
@@ -37,6 +35,10 @@ final class BarPicture {
    * @param standing how it is drawn
    */
   record Bar(Operation invocation, @Nullable Operation completion, Constraint standing) {
+
+    Stream<Operation> lines() {
+      return Stream.concat(Stream.of(invocation), Stream.ofNullable(completion));
+    }
 
     String label() {
       StringBuilder text = new StringBuilder(invocation.f());
@@ -86,7 +88,7 @@ final class BarPicture {
 
   /** The bars as lines of text. */
   static String text(List<Bar> bars) {
-    List<Long> order = new ArrayList<>(indexes(bars));
+    List<Long> order = indexes(bars);
     List<String> labels = bars.stream().map(BarPicture::heading).toList();
     int width = labels.stream().mapToInt(String::length).max().orElse(0);
     StringBuilder text = new StringBuilder();
@@ -98,17 +100,14 @@ final class BarPicture {
     return text.toString();
   }
 
-  private static Set<Long> indexes(List<Bar> bars) {
-    Set<Long> indexes = new TreeSet<>();
-    for (Bar bar : bars) {
-      if (bar.standing != Constraint.LOOSENED) {
-        indexes.add(bar.invocation.index());
-        if (bar.completion != null) {
-          indexes.add(bar.completion.index());
-        }
-      }
-    }
-    return indexes;
+  private static List<Long> indexes(List<Bar> bars) {
+    return bars.stream()
+        .filter(bar -> bar.standing != Constraint.LOOSENED)
+        .flatMap(Bar::lines)
+        .map(Operation::index)
+        .sorted()
+        .distinct()
+        .toList();
   }
 
   private static String heading(Bar bar) {

@@ -282,17 +282,12 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   private Anomaly anomaly(Partition partition, Counterexample counterexample, Witnesses witnesses) {
     List<Bar> bars = new ArrayList<>();
-    List<Operation> operations = new ArrayList<>();
     BitSet rows = counterexample.rows();
     Operation failing = null;
     for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
       Operation invocation = witnesses.at(partition, partition.call[row]);
       Operation completion =
           partition.completed(row) ? witnesses.at(partition, partition.ret[row]) : null;
-      operations.add(invocation);
-      if (completion != null) {
-        operations.add(completion);
-      }
       Constraint standing =
           row == counterexample.failing()
               ? Constraint.FAILING
@@ -302,7 +297,6 @@ public class LinearizabilityCheck implements HistoryCheck {
       }
       bars.add(new Bar(invocation, completion, standing));
     }
-    operations.sort(Comparator.comparingLong(Operation::index));
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("model", model.name());
     details.put("algorithm", counterexample.algorithm());
@@ -320,7 +314,10 @@ public class LinearizabilityCheck implements HistoryCheck {
         AnomalyKind.NOT_LINEARIZABLE,
         partition.key,
         summary(counterexample, failing),
-        operations,
+        bars.stream()
+            .flatMap(Bar::lines)
+            .sorted(Comparator.comparingLong(Operation::index))
+            .toList(),
         new AnomalyDetails(details));
   }
 

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.Partition;
@@ -36,7 +35,6 @@ final class LogSweep {
   static final int NONE = -1;
 
   private final Partition partition;
-  private final int appends;
   private int needed;
 
   /** By offset: the row that appended it, the first row that tells its value. */
@@ -51,11 +49,6 @@ final class LogSweep {
 
   private LogSweep(Partition partition) {
     this.partition = partition;
-    int count = 0;
-    for (int row = 0; row < partition.size; row++) {
-      count += partition.f[row] == LogModel.APPEND ? 1 : 0;
-    }
-    this.appends = count;
   }
 
   static Decision decide(Partition partition) {
@@ -73,7 +66,9 @@ final class LogSweep {
   /** Returns how long the log must have become; fails where there were not that many appends. */
   private @Nullable Decision length() {
     int longest = NONE;
+    int appends = 0;
     for (int row = 0; row < partition.size; row++) {
+      appends += partition.f[row] == LogModel.APPEND ? 1 : 0;
       if (!partition.completed(row)) {
         continue;
       }
@@ -211,15 +206,9 @@ final class LogSweep {
   /** Gaps whose value a read tells take the latest append of this value that is early enough. */
   private @Nullable Decision fillKnown(boolean[] used) {
     Map<Integer, Spares> byValue = new HashMap<>();
-    for (int offset = 0; offset < needed; offset++) {
-      if (appender[offset] == NONE && witness[offset] != NONE) {
-        byValue.computeIfAbsent(partition.a[witness[offset]], value -> new Spares());
-      }
-    }
     for (int row = 0; row < partition.size; row++) {
-      Spares spares = spare(row) && !used[row] ? byValue.get(partition.a[row]) : null;
-      if (spares != null) {
-        spares.later.add(row);
+      if (spare(row) && !used[row]) {
+        byValue.computeIfAbsent(partition.a[row], value -> new Spares()).later.add(row);
       }
     }
     // Deadlines never fall from one offset to the next, so one walk over the rows of a value does:
@@ -228,7 +217,7 @@ final class LogSweep {
       if (appender[offset] != NONE || witness[offset] == NONE) {
         continue;
       }
-      Spares spares = Objects.requireNonNull(byValue.get(partition.a[witness[offset]]));
+      Spares spares = byValue.computeIfAbsent(partition.a[witness[offset]], value -> new Spares());
       while (!spares.later.isEmpty() && partition.call[spares.later.getFirst()] < before(offset)) {
         spares.early.push(spares.later.removeFirst());
       }
@@ -236,7 +225,8 @@ final class LogSweep {
         return Decision.fail(
             NAME,
             "a value was read that nobody appended, or not yet, or not as often",
-            rowsAt(offset));
+            witness[offset],
+            deadline[offset]);
       }
       int row = spares.early.pop();
       used[row] = true;
@@ -267,20 +257,14 @@ final class LogSweep {
             NAME,
             "the log was longer than the appends that can have filled it: nothing can be at offset "
                 + offset,
-            rowsAt(offset));
+            witness[offset],
+            deadline[offset]);
       }
       appender[offset] = row;
       release(offset, row);
       row++;
     }
     return null;
-  }
-
-  private int[] rowsAt(int offset) {
-    return Arrays.stream(new int[] {witness[offset], deadline[offset]})
-        .filter(row -> row != NONE)
-        .distinct()
-        .toArray();
   }
 
   private Decision schedule() {

@@ -9,7 +9,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.FaultTimeline.LossWindow;
-import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
@@ -35,16 +34,9 @@ record LossesOfObjects(FaultTimeline faults) {
   /** Returns the explanation of an object that failed; null for none. */
   @Nullable Explanation explain(Partition partition, RemainingBudget limits) {
     List<LossWindow> windows = faults.lossWindows(partition.key);
-    List<Suspects> needed = windows.isEmpty() ? List.of() : explaining(partition, windows, limits);
-    return faults.explanation(AnomalyKind.NOT_LINEARIZABLE, needed);
-  }
-
-  /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */
-  private List<Suspects> explaining(
-      Partition partition, List<LossWindow> windows, RemainingBudget limits) {
-    List<LossWindow> needed = new ArrayList<>(windows);
-    if (!explained(partition, needed, limits)) {
-      return List.of();
+    List<LossWindow> needed = windows;
+    if (windows.isEmpty() || !explained(partition, windows, limits)) {
+      return null;
     }
     for (LossWindow window : windows) {
       List<LossWindow> others = new ArrayList<>(needed);
@@ -53,7 +45,8 @@ record LossesOfObjects(FaultTimeline faults) {
         needed = others;
       }
     }
-    return needed.stream().map(LossWindow::faults).toList();
+    return faults.explanation(
+        AnomalyKind.NOT_LINEARIZABLE, needed.stream().map(LossWindow::faults).toList());
   }
 
   /** Returns whether a log is linearizable before, between and after the windows. */

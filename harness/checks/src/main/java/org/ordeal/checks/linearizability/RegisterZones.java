@@ -1,6 +1,5 @@
 package org.ordeal.checks.linearizability;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.Partition;
@@ -135,7 +134,6 @@ final class RegisterZones {
     int[] rows = {
       write[one], firstRow[one], lastRow[one], write[other], firstRow[other], lastRow[other]
     };
-    int[] distinct = Arrays.stream(rows).filter(row -> row != NONE).sorted().distinct().toArray();
-    return Decision.fail(NAME, reason, distinct);
+    return Decision.fail(NAME, reason, rows);
   }
 }

@@ -8,8 +8,6 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.History;
-import org.ordeal.history.typed.Op;
-import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.CommittedOp;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Sighting;
@@ -44,7 +42,7 @@ public final class ConsumptionCheck extends DescribedCheck {
 
     AnomalyCollector anomalies = new AnomalyCollector(history);
     GroupOffsets offsets = new GroupOffsets(anomalies, history);
-    history.positions().forEach(at -> take(history, at, offsets));
+    history.positions().forEach(offsets::take);
     String undecided = truncation(history).or(offsets::whyInconclusive).orElse(null);
     history.ok(PollOp.class).forEach(poll -> polled(anomalies, poll));
     long polls = history.ok(PollOp.class).count();
@@ -63,19 +61,6 @@ public final class ConsumptionCheck extends DescribedCheck {
             .formatted(polls, answers),
         polls + answers,
         Map.of());
-  }
-
-  private static void take(History history, int position, GroupOffsets offsets) {
-
-    Op op = history.op(position);
-    boolean answered = op.ok() && position == op.completedAt();
-    if (op instanceof CommitOp commit && position == op.invokedAt()) {
-      offsets.tried(LogPass.keyOf(op), commit.offset());
-    } else if (op instanceof CommitOp commit && answered) {
-      offsets.acknowledged(commit);
-    } else if (op instanceof CommittedOp told && answered) {
-      offsets.answered(LogPass.keyOf(op), told);
-    }
   }
 
   private static void polled(AnomalyCollector anomalies, PollOp poll) {

@@ -20,6 +20,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.CommittedOp;
 import org.ordeal.history.typed.Op.IdleStateOp;
@@ -101,12 +102,22 @@ final class GroupOffsets {
     return queues.computeIfAbsent(key, k -> new Committed());
   }
 
-  void tried(String key, long offset) {
-    queue(key).tried.add(offset);
-    queue(key).unanswered.merge(offset, 1, Integer::sum);
+  /** Takes the line at a position of the history. */
+  void take(int position) {
+    Op op = history.op(position);
+    boolean answered = op.ok() && position == op.completedAt();
+    if (op instanceof CommitOp commit && position == op.invokedAt()) {
+      Committed queue = queue(LogPass.keyOf(op));
+      queue.tried.add(commit.offset());
+      queue.unanswered.merge(commit.offset(), 1, Integer::sum);
+    } else if (op instanceof CommitOp commit && answered) {
+      acknowledged(commit);
+    } else if (op instanceof CommittedOp told && answered) {
+      answered(LogPass.keyOf(op), told);
+    }
   }
 
-  void acknowledged(CommitOp commit) {
+  private void acknowledged(CommitOp commit) {
     long offset = commit.offset();
     int position = commit.completedAt();
     Committed committed = queue(commit.key());
@@ -122,7 +133,7 @@ final class GroupOffsets {
   }
 
   /** Takes the answer to a question for the group's offset and reports one that it cannot have. */
-  void answered(String key, CommittedOp told) {
+  private void answered(String key, CommittedOp told) {
     long offset = told.offset();
     int invokedAt = told.invokedAt();
     int position = told.completedAt();

@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
@@ -233,13 +232,9 @@ final class LogVerdict {
     String reason = "";
     if (!anomalies.none()) {
       verdict = Verdict.FAIL;
-      String found =
-          anomalies.failures().entrySet().stream()
-              .map(one -> one.getValue() + " " + one.getKey())
-              .collect(Collectors.joining(", "));
       reason =
           "Of %d acknowledged messages in %d queues: %s."
-              .formatted(acknowledged, queues.size(), found);
+              .formatted(acknowledged, queues.size(), anomalies.failures());
     } else if (!open.isEmpty() || acknowledged == 0) {
       reason = open.isEmpty() ? "No send was acknowledged, so nothing was tested." : unread;
     } else if (cut.isEmpty()) {

@@ -93,12 +93,8 @@ public record Counterexample(
         return early;
       }
       int high = partition.length - 1;
-      int latest = -1;
-      for (int row : decision.rows()) {
-        if (partition.completed(row)) {
-          latest = Math.max(latest, partition.ret[row]);
-        }
-      }
+      var completed = decision.rows().stream().filter(partition::completed);
+      int latest = completed.mapToInt(row -> partition.ret[row]).max().orElse(-1);
       if (latest > early && latest < high && decide(partition.prefix(latest)).failed()) {
         high = latest;
       }
@@ -166,9 +162,7 @@ public record Counterexample(
       origins.forEach(wanted::set);
       BitSet rows = new BitSet(prefix.size);
       for (int row = 0; row < prefix.size; row++) {
-        if (wanted.get(prefix.originOf(row))) {
-          rows.set(row);
-        }
+        rows.set(row, wanted.get(prefix.originOf(row)));
       }
       return rows;
     }

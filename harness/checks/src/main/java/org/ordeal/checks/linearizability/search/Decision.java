@@ -39,7 +39,7 @@ public record Decision(
   }
 
   public static Decision fail(String algorithm, String reason, int... rows) {
-    List<Integer> list = Arrays.stream(rows).boxed().toList();
+    List<Integer> list = Arrays.stream(rows).filter(row -> row >= 0).distinct().boxed().toList();
     return new Decision(Verdict.FAIL, algorithm, reason, list, -1, List.of());
   }
 
