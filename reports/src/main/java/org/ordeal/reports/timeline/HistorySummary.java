@@ -29,8 +29,8 @@ import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.QueueOffset;
 import org.ordeal.reports.html.Figures;
@@ -98,11 +98,8 @@ public final class HistorySummary {
   public static HistorySummary read(
       Path file, HistorySource content, List<QueueOffset> places, Set<Long> focusSeconds) {
     HistorySummary summary = new HistorySummary(places, focusSeconds);
-    try (OperationStream reader = content.open()) {
-      while (reader.hasNext()) {
-        summary.add(reader.next());
-      }
-      reader.truncated().ifPresent(told -> summary.problem = told);
+    try {
+      summary.problem = HistoryReader.readAll(content, (line, _) -> summary.add(line)).orElse(null);
     } catch (IOException | RuntimeException e) {
       // A report of what is known is better than none; the reader is told what is missing.
       // Pages are passed on, so they do not tell where on this machine the file was.

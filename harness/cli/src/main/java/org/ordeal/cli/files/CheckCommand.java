@@ -26,7 +26,6 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.IndependentHistory;
-import org.ordeal.history.format.MappedHistory;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -248,7 +247,7 @@ public final class CheckCommand extends Subcommand {
 
   private HistorySource resolveConventions(HistorySource file) {
     HistorySource keyed = independent ? IndependentHistory.of(file) : file;
-    return unrecordedReads ? MappedHistory.withUnrecordedReads(keyed) : keyed;
+    return unrecordedReads ? keyed.withUnrecordedReads() : keyed;
   }
 
   private CheckEngine engine() {

@@ -13,7 +13,7 @@ import org.ordeal.history.Operation;
  * Reads Jepsen's {@code history.edn}: maps, one after the other or in one vector or list. Only one
  * map is in memory at a time. Not thread-safe.
  */
-final class EdnHistory implements HistoryReader.Decoder {
+final class EdnHistory extends HistoryReader.Decoder {
 
   /** Maximum number of discarded forms in a row. No budget is checked while they are read. */
   private static final int MAX_DISCARDED_FORMS = 100_000;
@@ -22,7 +22,6 @@ final class EdnHistory implements HistoryReader.Decoder {
   private boolean started;
   private int closing = END;
   private long line = 1;
-  private @Nullable String truncated;
 
   EdnHistory(InputStream in, String name, int maxGap) {
     this.input = new EdnInput(in, name, 1, maxGap);
@@ -100,10 +99,5 @@ final class EdnHistory implements HistoryReader.Decoder {
   @Override
   public long line() {
     return line;
-  }
-
-  @Override
-  public @Nullable String truncated() {
-    return truncated;
   }
 }

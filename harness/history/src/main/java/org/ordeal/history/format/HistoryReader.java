@@ -48,12 +48,13 @@ public final class HistoryReader implements OperationStream {
   private long operations;
 
   /** One of the formats. */
-  interface Decoder {
-    @Nullable Operation next(long nextIndex, long lastTime) throws IOException;
+  abstract static class Decoder {
+    /** How the input was cut short, if it was. */
+    @Nullable String truncated;
 
-    long line();
+    abstract @Nullable Operation next(long nextIndex, long lastTime) throws IOException;
 
-    @Nullable String truncated();
+    abstract long line();
   }
 
   private HistoryReader(Decoder decoder, InputStream in, @Nullable WellFormedness rules) {
@@ -216,7 +217,7 @@ public final class HistoryReader implements OperationStream {
 
   @Override
   public Optional<String> truncated() {
-    String told = decoder.truncated();
+    String told = decoder.truncated;
     if (told == null && in instanceof Unpacked unpacked && unpacked.cutOff()) {
       told = "the compressed file is cut off after line " + decoder.line();
     }

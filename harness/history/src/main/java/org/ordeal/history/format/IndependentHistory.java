@@ -23,7 +23,8 @@ public final class IndependentHistory {
 
   /** Returns the history with keys. */
   public static HistorySource of(HistorySource tuples) {
-    return new MappedHistory(tuples, () -> new IndependentHistory(tuples.name())::untupled);
+    String name = tuples.name();
+    return new NamedHistory(name, () -> tuples.open().map(new IndependentHistory(name)::untupled));
   }
 
   private Operation untupled(Operation operation) {

@@ -19,7 +19,7 @@ import org.ordeal.history.Operation;
  *
  * <p>A last line without line feed is left out: half of a number is a number too.
  */
-final class JepsenLog implements HistoryReader.Decoder {
+final class JepsenLog extends HistoryReader.Decoder {
 
   private static final Pattern OPERATION =
       Pattern.compile(
@@ -27,7 +27,6 @@ final class JepsenLog implements HistoryReader.Decoder {
 
   private final LineSource lines;
   private final String name;
-  private @Nullable String truncated;
 
   JepsenLog(InputStream in, String name) {
     this.lines = new LineSource(in, name);
@@ -48,9 +47,7 @@ final class JepsenLog implements HistoryReader.Decoder {
       truncated = "line " + lines.line() + " has no line end, and was left out";
       return null;
     }
-    String line =
-        new String(
-            lines.buffer(), lines.start(), lines.end() - lines.start(), StandardCharsets.UTF_8);
+    String line = new String(lines.content(), StandardCharsets.UTF_8);
     Matcher operation = OPERATION.matcher(line);
     if (!operation.matches()) {
       throw new HistoryFormatException(
@@ -84,10 +81,5 @@ final class JepsenLog implements HistoryReader.Decoder {
   @Override
   public long line() {
     return lines.line();
-  }
-
-  @Override
-  public @Nullable String truncated() {
-    return truncated;
   }
 }

@@ -16,7 +16,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.format.ExactNumbers.NotKept;
 
 /** Reads operations as JSON, one object a line. */
-final class JsonLines implements HistoryReader.Decoder {
+final class JsonLines extends HistoryReader.Decoder {
 
   private static final JsonFactory JSON = new JsonFactory();
 
@@ -24,7 +24,6 @@ final class JsonLines implements HistoryReader.Decoder {
   private final LineSource lines;
   private final String name;
   private final int maxGap;
-  private @Nullable String truncated;
 
   /** Why a number of the current line cannot be kept; said only if the line is complete. */
   private @Nullable String inexact;
@@ -57,8 +56,7 @@ final class JsonLines implements HistoryReader.Decoder {
 
   /** Returns the fields of the current line; null if it was cut off. */
   private @Nullable Map<String, @Nullable Object> fields() {
-    try (JsonParser parser =
-        JSON.createParser(lines.buffer(), lines.start(), lines.end() - lines.start())) {
+    try (JsonParser parser = JSON.createParser(lines.content())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new JsonParseException(
             parser, "it begins with " + CanonicalText.brief(String.valueOf(parser.getText())));
@@ -135,10 +133,5 @@ final class JsonLines implements HistoryReader.Decoder {
   @Override
   public long line() {
     return lines.line();
-  }
-
-  @Override
-  public @Nullable String truncated() {
-    return truncated;
   }
 }

@@ -82,18 +82,6 @@ final class LineSource {
     }
   }
 
-  byte[] buffer() {
-    return buffer;
-  }
-
-  int start() {
-    return start;
-  }
-
-  int end() {
-    return end;
-  }
-
   /** Returns the length of the current line with its end, in bytes. */
   int bytes() {
     return scanned - start;
@@ -116,5 +104,10 @@ final class LineSource {
       at++;
     }
     return at == end;
+  }
+
+  /** Returns a copy of the current line, without its line end. */
+  byte[] content() {
+    return Arrays.copyOfRange(buffer, start, end);
   }
 }

@@ -35,7 +35,7 @@ final class PlainLines {
 
   /** Returns the operation of the current line; null if the line is not plain. */
   @Nullable Operation read(LineSource source) {
-    bytes = Arrays.copyOfRange(source.buffer(), source.start(), source.end());
+    bytes = source.content();
     line = new String(bytes, StandardCharsets.ISO_8859_1);
     at = 0;
     plain = true;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.format.MappedHistory;
+import org.ordeal.history.format.HistorySource;
 import org.ordeal.verdict.file.CheckRequest.CheckEngine;
 
 /** History files of other tools that were once refused, or judged wrongly. */
@@ -33,7 +33,7 @@ class KnownFilesTest {
             model,
             initial,
             CheckEngine.NATIVE,
-            unrecordedReads ? MappedHistory::withUnrecordedReads : history -> history,
+            unrecordedReads ? HistorySource::withUnrecordedReads : history -> history,
             CheckBudget.standard(),
             null)
         .run(
