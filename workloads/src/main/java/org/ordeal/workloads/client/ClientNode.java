@@ -172,7 +172,8 @@ public final class ClientNode implements AutoCloseable {
 
   private Reply inspect(Request.Inspect request) throws InterruptedException {
     try (BrokerWire fresh = new BrokerWire(wire.access())) {
-      Inspector inspector = new Inspector(fresh, recorder.newProcess(), request.cluster());
+      Inspector inspector =
+          new Inspector(fresh, recorder.newProcess(), request.cluster(), System.nanoTime());
       if (request.parts().contains(Request.Inspect.Part.MESSAGES)) {
         inspector.messages();
       }

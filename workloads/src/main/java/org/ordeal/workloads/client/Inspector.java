@@ -45,7 +45,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * read by offset, so they notice none of this. Records the answers, as {@link LogOperations#ROUTES}
  * and {@link LogOperations#LOOKUP}. For one use, by one thread.
  */
-final class Inspector {
+record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, long startNanos) {
 
   private static final long REQUEST_MILLIS = 3_000;
   private static final long RETRY_MILLIS = 200;
@@ -59,22 +59,6 @@ final class Inspector {
 
   /** Start of the names of the topics that workloads make. */
   private static final String OWN_TOPICS = "ordeal";
-
-  private final BrokerWire wire;
-  private final RecordedProcess process;
-  private final FinalRead cluster;
-  private long indexedNanos;
-
-  /**
-   * Prepares an inspection.
-   *
-   * @param wire one that has no connection yet
-   */
-  Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
-    this.wire = wire;
-    this.process = process;
-    this.cluster = cluster;
-  }
 
   /** Waits, within the request's bound, until each NameServer has every route. */
   ReadResult routes(List<String> nameServers) throws InterruptedException {
@@ -171,7 +155,6 @@ final class Inspector {
 
   /** Looks up messages that are spread evenly over each queue of each broker. */
   void messages() throws InterruptedException {
-    indexedNanos = System.nanoTime() + INDEX_LAG_NANOS;
     for (ServingNode node : cluster.nodes()) {
       List<Layout.Queue> queues =
           cluster.layout().queues().stream().filter(q -> q.group().equals(node.group())).toList();
@@ -311,7 +294,7 @@ final class Inspector {
     while (found != null
         && path.usesKeyIndex()
         && !found.contains(value)
-        && System.nanoTime() < indexedNanos) {
+        && System.nanoTime() < startNanos + INDEX_LAG_NANOS) {
       Thread.sleep(RETRY_MILLIS);
       found = ask(node, queue, message, path);
     }

@@ -1,6 +1,5 @@
 package org.ordeal.workloads.client;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,7 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
   private final BrokerWire wire;
   private final List<String> nameServers;
   private final Thread refresher;
-  private volatile Map<String, String> masters = Map.of();
+  private final Map<String, String> masters = new ConcurrentHashMap<>();
   private final Map<String, Former> formers = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> replicas = new ConcurrentHashMap<>();
 
@@ -62,17 +62,6 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
     return former.address;
   }
 
-  private void replace(Map<String, String> now) {
-    masters.forEach(
-        (group, was) -> {
-          String is = now.get(group);
-          if (is != null && !is.equals(was)) {
-            formers.put(group, new Former(was, System.nanoTime()));
-          }
-        });
-    masters = now;
-  }
-
   private void refresh() {
     try {
       for (int at = 0; ; ) {
@@ -87,7 +76,8 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
 
   private boolean refreshFrom(String nameServer) throws InterruptedException {
     try {
-      replace(ask(nameServer));
+      // A restarted NameServer knows no group for up to 30 s; Apache's clients keep their routes.
+      wire.cluster(nameServer, ASK_MILLIS).getBrokerAddrTable().forEach(this::take);
       return true;
     } catch (RemotingException | MQBrokerException | RuntimeException e) {
       log.debug("NameServer {} did not report the masters", nameServer, e);
@@ -95,25 +85,14 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
     }
   }
 
-  private Map<String, String> ask(String nameServer)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    // A restarted NameServer knows no group for up to 30 s; Apache's clients keep their routes too.
-    Map<String, String> found = new HashMap<>(masters);
-    wire.cluster(nameServer, ASK_MILLIS)
-        .getBrokerAddrTable()
-        .forEach(
-            (group, data) -> {
-              replicas
-                  .computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet())
-                  .addAll(data.getBrokerAddrs().values());
-              String master = data.getBrokerAddrs().get(MixAll.MASTER_ID);
-              if (master != null) {
-                found.put(group, master);
-              } else {
-                found.remove(group);
-              }
-            });
-    return Map.copyOf(found);
+  private void take(String group, BrokerData data) {
+    Map<Long, String> addresses = data.getBrokerAddrs();
+    replicas.computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet()).addAll(addresses.values());
+    String master = addresses.get(MixAll.MASTER_ID);
+    String was = master == null ? masters.remove(group) : masters.put(group, master);
+    if (master != null && was != null && !master.equals(was)) {
+      formers.put(group, new Former(was, System.nanoTime()));
+    }
   }
 
   @Override

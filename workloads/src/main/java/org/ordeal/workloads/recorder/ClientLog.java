@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.commons.lang3.function.Failable;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistoryWriter;
@@ -42,15 +41,10 @@ record ClientLog(HistoryReader reader) implements Iterator<ClientLog.LogEntry> {
       throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try (HistoryWriter writer = HistoryWriter.to(line)) {
-      writer.write(with(event, index, time, Arrays.asList(intendedNanos, event.value())));
+      Operation placed = event.by(event.process(), time).withIndex(index);
+      writer.write(placed.withValue(Arrays.asList(intendedNanos, event.value())));
     }
     return line.toByteArray();
-  }
-
-  /** Returns an operation with another index, time and value. */
-  static Operation with(Operation one, long index, long time, @Nullable Object value) {
-    return new Operation(
-        index, time, one.process(), one.type(), one.f(), value, one.key(), one.node(), one.error());
   }
 
   @Override
@@ -66,6 +60,6 @@ record ClientLog(HistoryReader reader) implements Iterator<ClientLog.LogEntry> {
   public LogEntry next() {
     Operation line = reader.next();
     List<?> pair = (List<?>) Objects.requireNonNull(line.value());
-    return new LogEntry(with(line, line.index(), line.time(), pair.get(1)), (Long) pair.get(0));
+    return new LogEntry(line.withValue(pair.get(1)), (Long) pair.get(0));
   }
 }

@@ -112,8 +112,7 @@ public final class HistoryMerge implements Iterator<Operation> {
     Head head = heads.remove();
     advance(head.rest, head.source);
     intendedNanos = head.event.intendedNanos();
-    Operation raw = head.event.operation();
-    return ClientLog.with(raw, index++, raw.time(), raw.value());
+    return head.event.operation().withIndex(index++);
   }
 
   /**

@@ -13,7 +13,7 @@ import org.ordeal.history.OperationType;
 public final class RecordedProcess {
 
   private final Recorder recorder;
-  private final @Nullable Tally tally;
+  private final Tally tally;
   private int number;
   private int values;
 
@@ -21,7 +21,7 @@ public final class RecordedProcess {
   private @Nullable String openF;
   private @Nullable String openKey;
 
-  RecordedProcess(Recorder recorder, int number, @Nullable Tally tally) {
+  RecordedProcess(Recorder recorder, int number, Tally tally) {
     this.recorder = recorder;
     this.tally = tally;
     this.number = number;
@@ -64,7 +64,7 @@ public final class RecordedProcess {
     recorder.append(
         new Operation(0, 0, number, OperationType.INVOKE, f, value, key, node, null), intended);
     intended = -1;
-    count(OperationType.INVOKE, f);
+    tally.count(OperationType.INVOKE, f);
   }
 
   /** Records that the operation certainly took effect. */
@@ -97,13 +97,7 @@ public final class RecordedProcess {
     }
     openF = null;
     recorder.append(new Operation(0, 0, number, type, f, value, openKey, node, error), -1);
-    count(type, f);
-  }
-
-  private void count(OperationType type, String f) {
-    if (tally != null) {
-      tally.count(type, f);
-    }
+    tally.count(type, f);
   }
 
   /** Returns whether an operation is open. */

@@ -72,7 +72,7 @@ public final class Recorder implements AutoCloseable {
 
   /** A fresh process. */
   public RecordedProcess newProcess() {
-    return new RecordedProcess(this, takeNumber(), null);
+    return newProcess(new Tally());
   }
 
   /** A fresh process whose operations are counted. */
