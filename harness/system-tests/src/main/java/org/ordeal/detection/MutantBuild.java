@@ -1,13 +1,16 @@
 package org.ordeal.detection;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.base.Joiner;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +18,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.model.failure.EnvironmentException;
@@ -45,34 +47,21 @@ public final class MutantBuild {
       throw new EnvironmentException("Mutants are compiled, and this Java has no compiler.");
     }
     Path classes = target.resolve("classes");
-    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
+    try {
       Files.createDirectories(classes);
       List<Path> sources = edited(mutant, target.resolve("src"));
       try (Stream<Path> helpers = Files.list(Subjects.sources().resolve(HELPERS))) {
         helpers.filter(MutantBuild::isClass).forEach(sources::add);
       }
-      StringWriter output = new StringWriter();
-      boolean compiled =
-          compiler
-              .getTask(
-                  output,
-                  files,
-                  null,
-                  List.of(
-                      "-proc:none",
-                      "-nowarn",
-                      "-g",
-                      "-parameters",
-                      "-d",
-                      classes.toString(),
-                      "-cp",
-                      classPath.stream().map(Path::toString).collect(joining(":"))),
-                  null,
-                  files.getJavaFileObjectsFromPaths(sources))
-              .call();
-      if (!compiled) {
+      List<String> arguments =
+          new ArrayList<>(List.of("-proc:none", "-nowarn", "-g", "-parameters"));
+      Collections.addAll(
+          arguments, "-d", classes.toString(), "-cp", Joiner.on(':').join(classPath));
+      sources.forEach(source -> arguments.add(source.toString()));
+      var output = new ByteArrayOutputStream();
+      if (compiler.run(null, output, output, arguments.toArray(String[]::new)) != 0) {
         throw new UsageException(
-            "The mutant %s does not compile:%n%s".formatted(mutant.id(), output));
+            "The mutant %s does not compile:%n%s".formatted(mutant.id(), output.toString(UTF_8)));
       }
       return classes;
     } catch (IOException unwritable) {
