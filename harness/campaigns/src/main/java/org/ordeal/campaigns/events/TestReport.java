@@ -90,7 +90,8 @@ public record TestReport(
           all.contains(part) ? yes : no,
           (title, old) -> (old == null ? ". " + title + ": " : old + ", ") + name);
     }
-    return String.join("", parts.values());
+    boolean warns = before.program().values().stream().anyMatch(one -> !one.warnings().isEmpty());
+    return String.join("", parts.values()) + (warns ? ". The program has warnings" : "");
   }
 
   /** Returns what to change, or what the change did and what it cost. */

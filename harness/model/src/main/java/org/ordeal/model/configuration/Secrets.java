@@ -34,7 +34,7 @@ public final class Secrets {
       Pattern.compile(
           "(?i)passw|passphrase|pwd|secret|credential"
               + "|(access|api|app|auth|private|signing|encryption|license)[-_.]?key"
-              + "|token$|header$|initAuthenticationUser");
+              + "|token$|^authorization$|header$|initAuthenticationUser");
 
   /** Values that any log has for other reasons: these are hidden only behind their name. */
   private static final Pattern COMMON = Pattern.compile(".{0,3}|true|false");

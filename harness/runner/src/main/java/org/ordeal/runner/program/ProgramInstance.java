@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
@@ -280,8 +281,8 @@ final class ProgramInstance implements AutoCloseable, ProgramHooks {
         .forEach(found -> log.add(new AcceptSeen(now, outputNanos, client, key(found))));
     for (MatchResult found : matches(context.spec.processed(), line)) {
       String group = Objects.toString(part(found, "group"), "");
-      var effect = new LineEffect(part(found, "once"), part(found, "sequence"));
-      log.add(new LineSeen(now, outputNanos, client, group, LineSeen.digestOf(key(found)), effect));
+      int digest = LineSeen.digestOf(key(found));
+      log.add(new LineSeen(now, outputNanos, client, group, digest, effect(found)));
     }
   }
 
@@ -289,8 +290,19 @@ final class ProgramInstance implements AutoCloseable, ProgramHooks {
     return regex == null ? List.of() : Pattern.compile(regex).matcher(line).results().toList();
   }
 
-  private static String key(MatchResult found) {
-    return String.valueOf(found.group(found.namedGroups().getOrDefault("key", 1)));
+  /** The effect has the key, since two keys may have one digest. */
+  static LineEffect effect(MatchResult found) {
+    String once = part(found, "once");
+    String none = found.namedGroups().containsKey("once") ? "" : null;
+    String effect = once == null ? none : UserCommands.shown(once + " " + key(found));
+    return new LineEffect(effect, part(found, "sequence"));
+  }
+
+  /** Each alternative of an expression may have parentheses of its own. */
+  static String key(MatchResult found) {
+    var parts =
+        IntStream.rangeClosed(found.namedGroups().getOrDefault("key", 1), found.groupCount());
+    return parts.mapToObj(found::group).filter(Objects::nonNull).findFirst().orElse("");
   }
 
   private static @Nullable String part(MatchResult found, String name) {
@@ -299,7 +311,7 @@ final class ProgramInstance implements AutoCloseable, ProgramHooks {
 
   /** Returns a sentence about the program, and the end of its output. */
   String describe(String what) {
-    List<String> lines = node.lastLogLines(10);
+    List<String> lines = node.lastLogLines(10).stream().map(UserCommands::shown).toList();
     return "The %s %s. %s"
         .formatted(
             service.name().equals("program") ? "program" : "service " + service.name(),

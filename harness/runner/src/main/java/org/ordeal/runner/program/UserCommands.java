@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.runner.clock.RunClock;
@@ -23,6 +24,8 @@ import org.ordeal.verdict.program.WireEvent.CheckRan;
  */
 record UserCommands(
     Path directory, Map<String, String> environment, RunClock clock, Duration timeout) {
+  private static final Pattern NAME = Pattern.compile("\\b([\\w.-]++)[\\\\\"' ]*[:=]");
+
   /** Runs a command to its end, also after Ctrl-C: it may be the one that stops a service. */
   CheckRan run(String command, Map<String, String> more) {
     ProcessBuilder builder =
@@ -51,9 +54,17 @@ record UserCommands(
     }
   }
 
-  /** Returns a line of output, shortened and without secrets. */
+  /** Returns a line of output, shortened, without control characters, and up to any secret. */
   static String shown(String line) {
-    List<String> words = Secrets.hidden(List.of(("-- " + line).split(" ", -1)));
+    String plain =
+        Ascii.truncate(line, 1_000, "").replaceAll("\\e\\[[\\d;]*m|[\\p{Cc}&&[^\t]]", "");
+    var names = NAME.matcher(plain).results().filter(name -> Secrets.isSecret(name.group(1)));
+    String open =
+        names
+            .findFirst()
+            .map(name -> plain.substring(0, name.end()) + Secrets.HIDDEN)
+            .orElse(plain);
+    List<String> words = Secrets.hidden(List.of(("-- " + open).split(" ", -1)));
     return Ascii.truncate(String.join(" ", words.subList(1, words.size())), 300, "...");
   }
 }

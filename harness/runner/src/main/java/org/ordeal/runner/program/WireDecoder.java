@@ -357,7 +357,6 @@ final class WireDecoder implements LinkTap {
                 group,
                 body.path("clientID").asText(),
                 member.path("messageModel").asText().matches("(?i)broadcasting|0"),
-                member.path("consumeFromWhere").asText().matches("CONSUME_FROM_FIRST_OFFSET|4"),
                 filters));
       }
     }
@@ -393,15 +392,7 @@ final class WireDecoder implements LinkTap {
           filter(
               text(request, pops ? "expType" : "expressionType"),
               text(request, pops ? "exp" : "subscription"));
-      events.accept(
-          new MemberSeen(
-              now,
-              source,
-              group,
-              "",
-              false,
-              pops && number(request, "initMode") == 0,
-              Map.of(topic, filter)));
+      events.accept(new MemberSeen(now, source, group, "", false, Map.of(topic, filter)));
     }
     if (PullSysFlag.hasCommitOffsetFlag(flags)) {
       commit(request, group);

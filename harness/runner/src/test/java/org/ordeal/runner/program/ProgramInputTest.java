@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,35 @@ class ProgramInputTest {
       })
   void shouldRefuseAWrongProgram(String json) {
     assertThatThrownBy(() -> read(json)).isInstanceOf(UsageException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "password=hunter2",
+        "db://u:hunter2@host",
+        "password: hunter2",
+        "secretKey = hunter2",
+        "{\"token\":\"hunter2\"}",
+        "Authorization: Bearer hunter2",
+        "\033[2J\007"
+      })
+  void shouldShowNoSecretAndNoControlCharacter(String line) {
+    assertThat(UserCommands.shown("order: 7 " + line))
+        .startsWith("order: 7 ")
+        .doesNotContain("hunter2", "\033", "\007");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "paid (.)|seen (.), seen a,",
+    "((?<once>paid)|seen) (?<key>.), seen a, ''",
+    "((?<once>paid)|seen) (?<key>.), paid a, paid a"
+  })
+  void shouldFindTheKeyAndTheEffectInEachAlternative(String regex, String line, String once) {
+    var found = Pattern.compile(regex).matcher(line).results().findFirst().orElseThrow();
+    assertThat(ProgramInstance.key(found)).isEqualTo("a");
+    assertThat(ProgramInstance.effect(found).once()).isEqualTo(once);
   }
 
   private List<Message> samples(String json) throws IOException {

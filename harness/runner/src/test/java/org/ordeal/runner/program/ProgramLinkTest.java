@@ -148,7 +148,7 @@ class ProgramLinkTest {
   }
 
   private WireScript pullTwo() throws Exception {
-    WireScript wire = new WireScript(false);
+    WireScript wire = new WireScript(true);
     wire.join();
     wire.pull(0, wire.store("a"), wire.store("longer"));
     play(wire);

@@ -49,6 +49,8 @@ final class WireScript {
   boolean commits;
 
   List<Anomaly> found = List.of();
+  String topic = "orders";
+  String group = "shop";
   boolean binary;
   boolean settled = true;
   int slice = Integer.MAX_VALUE;
@@ -96,7 +98,7 @@ final class WireScript {
 
   MessageExt store(String key, String... properties) {
     MessageExt message = new MessageExt();
-    message.setTopic("orders");
+    message.setTopic(topic);
     message.setBody(("body of " + key).getBytes(UTF_8));
     message.setBodyCRC(UtilAll.crc32(message.getBody()));
     message.setKeys(key);
@@ -136,7 +138,7 @@ final class WireScript {
         "h",
         0,
         "b",
-        "orders",
+        topic,
         "g",
         message.getBornTimestamp(),
         "i",
@@ -153,7 +155,7 @@ final class WireScript {
         0,
         MessageDecoder.encodeMessages(List.<Message>of(messages)),
         "b",
-        "orders",
+        topic,
         "g",
         messages[0].getBornTimestamp());
     write(0, 1, new byte[0], "queueId", 0, "queueOffset", messages[0].getQueueOffset());
@@ -163,10 +165,10 @@ final class WireScript {
     ask(
         RequestCode.HEART_BEAT,
         """
-        {"clientID": "%s", "consumerDataSet": [{"groupName": "shop", "messageModel": "%s",
-         "subscriptionDataSet": [{"topic": "orders", "subString": "%s", "expressionType": "%s"}]}]}
+        {"clientID": "%s", "consumerDataSet": [{"groupName": "%s", "messageModel": "%s",
+         "subscriptionDataSet": [{"topic": "%s", "subString": "%s", "expressionType": "%s"}]}]}
         """
-            .formatted(id, model, filter, filter.contains("=") ? "SQL92" : "TAG"));
+            .formatted(id, group, model, topic, filter, filter.contains("=") ? "SQL92" : "TAG"));
   }
 
   void join() {
@@ -174,7 +176,7 @@ final class WireScript {
   }
 
   void pull(long from, MessageExt... messages) throws Exception {
-    fetch(RequestCode.PULL_MESSAGE, "orders", from, messages);
+    fetch(RequestCode.PULL_MESSAGE, topic, from, messages);
     if (commits) {
       commit(stored.size());
     }
@@ -187,7 +189,7 @@ final class WireScript {
         0,
         new byte[0],
         "consumerGroup",
-        "shop",
+        group,
         "topic",
         topic,
         "queueId",
@@ -208,9 +210,9 @@ final class WireScript {
         RequestCode.UPDATE_CONSUMER_OFFSET,
         "",
         "consumerGroup",
-        "shop",
+        group,
         "topic",
-        "orders",
+        topic,
         "commitOffset",
         offset);
   }
@@ -242,7 +244,9 @@ final class WireScript {
   /** Ends a round, in which no fault waives anything. */
   ProgramResult judge(FaultSpan... faults) {
     List<WireCopy> copies =
-        stored.stream().map(one -> WireDecoder.copy(one, "orders", "orders-g0-0", "")).toList();
+        stored.stream()
+            .map(one -> WireDecoder.copy(one, one.getTopic(), one.getTopic() + "-g0-0", ""))
+            .toList();
     nanos += 2;
     QueueReading reading =
         new QueueReading(nanos - 1, nanos - 1, nanos, events.size(), settled, copies, List.of());

@@ -335,6 +335,37 @@ class WireVerdictTest {
     expect(UNKNOWN, "Nobody reads orders");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 0", "14, 1"})
+  void shouldNotPassAProducerThatAFailedSendHasEnded(int code, int gaps) {
+    wire.send(code, wire.store("a"));
+    wire.pass(40);
+    wire.connect("c3");
+    wire.send("b");
+    FaultSpan fault = new FaultSpan("kill", wire.nanos, wire.nanos, wire.nanos);
+    wire.send("c");
+    assertThat(wire.judge(fault).unknown()).hasSize(gaps);
+  }
+
+  @Test
+  void shouldNotPassAGroupToWhichNobodySends() throws Exception {
+    wire.join();
+    wire.pull(0, wire.send("a"));
+    wire.group = "shipping";
+    wire.topic = "paid";
+    wire.join();
+    expect(UNKNOWN, "shipping");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1, ResponseCode.SLAVE_NOT_AVAILABLE})
+  void shouldOweAStoredMessageThatHadNoSendOk(int code) throws Exception {
+    wire.join();
+    wire.pull(0, wire.send("a"));
+    wire.send(code, wire.store("b"));
+    wire.expect(FAIL, UNCONSUMED);
+  }
+
   @Test
   void shouldNeedEachInstanceToSendAgain() {
     wire.send("a");

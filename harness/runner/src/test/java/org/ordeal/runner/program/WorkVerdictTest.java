@@ -39,11 +39,13 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ReportWriter;
 import org.ordeal.verdict.Judge;
+import org.ordeal.verdict.program.ProgramCheck.FaultSpan;
 import org.ordeal.verdict.program.ProgramResult;
 import org.ordeal.verdict.program.ProgramResult.Covered;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent.AcceptSeen;
 import org.ordeal.verdict.program.WireEvent.CheckRan;
+import org.ordeal.verdict.program.WireEvent.DemandsMade;
 import org.ordeal.verdict.program.WireEvent.InstanceEnded;
 import org.ordeal.verdict.program.WireEvent.OutputSeen;
 import org.ordeal.verdict.program.WireHistory;
@@ -137,6 +139,130 @@ class WorkVerdictTest {
     wire.pull(1, wire.send("first", "UNIQ_KEY", "again"));
     wire.commit(2);
     wire.expect(PASS);
+  }
+
+  @Test
+  void shouldNotLetOneGroupHideTheDeadLetterOfAnother() throws Exception {
+    accept("a");
+    MessageExt order = wire.send("a");
+    process(order);
+    wire.group = "billing";
+    wire.join();
+    process(wire.stored.getFirst());
+    wire.pull(1, order);
+    wire.ask(
+        RequestCode.CONSUMER_SEND_MSG_BACK,
+        "",
+        "group",
+        "billing",
+        "offset",
+        order.getCommitLogOffset(),
+        "delayLevel",
+        -1);
+    wire.expect(FAIL, DROPPED);
+  }
+
+  @Test
+  void shouldNotTakeACopyInAnUnreadTopicForTheWork() throws Exception {
+    wire.events.set(1, new DemandsMade(0, true, false, List.of("audit", "export")));
+    wire.topic = "export";
+    accept("exported");
+    wire.send("exported");
+    wire.expect(PASS);
+    wire.topic = "audit";
+    accept("b");
+    wire.send("b");
+    wire.topic = "orders";
+    process(wire.send("b"));
+    wire.topic = "audit";
+    accept("a");
+    wire.send("a");
+    wire.expect(FAIL, DROPPED);
+  }
+
+  @Test
+  void shouldFindACheckerThatCommitsAfterALostRollback() throws Exception {
+    MessageExt half = wire.send("a", "TRAN_MSG", "true");
+    decide("a", false);
+    decide("a", true);
+    process(half);
+    wire.expect(FAIL, UNACCEPTED);
+  }
+
+  @Test
+  void shouldNotBlameTheBrokerForACheckerThatForgetsACommit() {
+    wire.stored.remove(wire.send("a", "TRAN_MSG", "true"));
+    accept("a");
+    decide("a", true);
+    decide("a", false);
+    wire.expect(FAIL, DROPPED);
+  }
+
+  @Test
+  void shouldNotExcuseAProducerOfWhichNoKeyIsAccepted() throws Exception {
+    WireDecoder consumer = wire.link;
+    wire.connect("c3");
+    MessageExt order = wire.send("a");
+    wire.link = consumer;
+    process(order);
+    wire.expect(UNKNOWN);
+  }
+
+  @Test
+  void shouldNeedAnAcceptedKeyAfterTheFault() throws Exception {
+    accept("a");
+    process(wire.send("a"));
+    FaultSpan fault = new FaultSpan("kill", wire.nanos, wire.nanos, wire.nanos);
+    kill();
+    process(wire.send("b"));
+    assertThat(wire.judge(fault).unknown()).hasSize(1);
+  }
+
+  @Test
+  void shouldFindASecondEffectOfAKeyThatHasFurtherKeys() throws Exception {
+    wire.demand(false, false);
+    wire.pull(1, wire.send("a try-1"), wire.send("a try-2"));
+    wire.print("a", "charged", null);
+    wire.print("a", "charged", null);
+    wire.expect(FAIL, REPEATED_EFFECT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"charged, 1", "'', 2"})
+  void shouldNeedARepeatOfAMessageWithAnEffect(String once, int deliveries) throws Exception {
+    accept("a");
+    MessageExt order = wire.send("a");
+    for (int i = 0; i < deliveries; i++) {
+      wire.pull(1, order);
+      wire.print("a", once, null);
+    }
+    assertThat(wire.expect(UNKNOWN).covered()).doesNotContain(Covered.UNIQUE_EFFECTS);
+  }
+
+  @Test
+  void shouldNotClaimWhatHadNothingToCompare() throws Exception {
+    wire.demand(true, true);
+    wire.judge();
+    wire.pull(1, wire.send("a"));
+    wire.print("a", null, "alone");
+    assertThat(wire.expect(UNKNOWN).covered())
+        .containsExactly(Covered.CONSUMPTION, Covered.PROCESSING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c2, 1", "c3, 0"})
+  void shouldKnowNoOrderOfOverlappingSendsOfTwoInstances(String other, int late) throws Exception {
+    wire.demand(false, false);
+    WireDecoder own = wire.link;
+    wire.stored.remove(wire.send(ResponseCode.SYSTEM_ERROR, wire.store("a")));
+    wire.connect(other);
+    MessageExt second = wire.send("b");
+    wire.link = own;
+    wire.pull(1, second, wire.send("a"));
+    wire.print("b", null, "x");
+    wire.print("a", null, "x");
+    assertThat(wire.judge().covered()).contains(Covered.ORDER);
+    assertThat(wire.found).hasSize(late);
   }
 
   @Test

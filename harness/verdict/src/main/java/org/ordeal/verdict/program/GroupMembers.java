@@ -42,13 +42,13 @@ final class GroupMembers {
 
   private final Map<List<?>, Presence> present = new LinkedHashMap<>();
   private final Map<List<?>, Long> lastFetchNanos = new HashMap<>();
+  private final Map<List<?>, Map<String, String>> latest = new HashMap<>();
   private final Set<String> broadcast = new HashSet<>();
 
   /** The groups of which one client node has several members at once. */
   private final Set<String> crowded = new HashSet<>();
 
   GroupMembers(List<WireEvent> events, long sinceNanos) {
-    Map<List<?>, Map<String, String>> latest = new HashMap<>();
     for (WireEvent event : events) {
       if (event instanceof MemberSeen said) {
         present.merge(
@@ -73,10 +73,7 @@ final class GroupMembers {
                     ? 0
                     : OVERLAP_NANOS)
             && until > sinceNanos) {
-          compare(
-              one.said,
-              other.said,
-              Objects.equals(latest.get(identity(one.said)), latest.get(identity(other.said))));
+          compare(one.said, other.said);
         }
       }
     }
@@ -93,14 +90,12 @@ final class GroupMembers {
     }
     // Earlier members count only for a group that has no others: it has stopped.
     Predicate<MemberSeen> gone = said -> lastNanos(said) <= sinceNanos;
-    readers
-        .entrySet()
-        .removeIf(
-            one ->
-                crowded.contains(one.getKey().group()) && one.getValue().stream().allMatch(gone));
-    readers.values().stream()
-        .filter(all -> !all.stream().allMatch(gone))
-        .forEach(all -> all.removeIf(gone));
+    for (var reader : readers.entrySet()) {
+      if (crowded.contains(reader.getKey().group()) || !reader.getValue().stream().allMatch(gone)) {
+        reader.getValue().removeIf(gone);
+      }
+    }
+    readers.values().removeIf(List::isEmpty);
   }
 
   /**
@@ -123,11 +118,11 @@ final class GroupMembers {
   }
 
   /** Compares two members that were active at the same time. */
-  private void compare(MemberSeen one, MemberSeen other, boolean sameFilters) {
+  private void compare(MemberSeen one, MemberSeen other) {
     boolean named = !one.clientId().isEmpty() && !other.clientId().isEmpty();
     boolean sameNode = one.source().client().equals(other.source().client());
     boolean sameId = one.clientId().equals(other.clientId());
-    if (!sameFilters
+    if (!Objects.equals(latest.get(identity(one)), latest.get(identity(other)))
         && (named || (sameId && one.filters().keySet().equals(other.filters().keySet())))) {
       String both = one.filters() + " and " + other.filters();
       conflicts.put(one.group(), "subscribe to " + both + ". Give each a group of its own.");

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toMap;
 import static org.ordeal.history.AnomalyKind.CONFLICTING_MEMBERS;
+import static org.ordeal.history.AnomalyKind.DROPPED;
 import static org.ordeal.verdict.program.WireMessages.SECOND;
 
 import java.io.IOException;
@@ -85,6 +86,7 @@ public final class ProgramCheck {
 
   final List<String> warnings = new ArrayList<>();
   final List<Long> openUntil = new ArrayList<>();
+  final Set<Covered> covered = new TreeSet<>();
   long lastFaultNanos;
   long missing;
   boolean awaits;
@@ -189,13 +191,18 @@ public final class ProgramCheck {
     if (flows.stream().allMatch(flow -> flow.acknowledged() == 0)) {
       gap("No message of the program was acknowledged and due, so nothing was tested.");
     }
+    members.readers.keySet().stream()
+        .filter(one -> scope.equals(FlowScope.ALL))
+        .filter(one -> !messages.demands.unread().contains(one.topic()))
+        .filter(one -> flows.stream().noneMatch(flow -> flow.reader().equals(one.name())))
+        .forEach(one -> gap("Nobody sends to " + one.topic() + ", so " + one.name() + " is idle."));
     faults.forEach(fault -> requireTraffic(fault, all));
     // Only these are known to move on: the C++ client was seen to dial the same server again.
     if (messages.events(SameNameServer.class).findAny().isPresent()
         && messages.events(ClientSeen.class).allMatch(one -> one.language().matches("Java|Go"))) {
       warnings.add("The program knows one NameServer only: give it all of NAMESRV_ADDR.");
     }
-    Set<Covered> covered = new WorkRules(this, messages).check();
+    new WorkRules(this, messages).check();
     Map<List<?>, String> mistakes = new LinkedHashMap<>();
     found.stream()
         .filter(one -> one.kind().isOfProgram())
@@ -216,6 +223,12 @@ public final class ProgramCheck {
   /** Returns whether the round must see the end of work that began at a time. */
   boolean mustEnd(long nanos) {
     return previous.begunNanos() < nanos && nanos <= reading.begunNanos();
+  }
+
+  void cover(Covered part, boolean seen) {
+    if (seen) {
+      covered.add(part);
+    }
   }
 
   void gap(String why) {
@@ -257,6 +270,10 @@ public final class ProgramCheck {
     if (silent.isEmpty()) {
       gap("The program sent nothing during '%s' or in the 2 s before.".formatted(fault.name));
     }
+    // A failed send may have ended its producer before the fault.
+    var last = all.stream().collect(toMap(ProgramMessage::producer, one -> one, (_, next) -> next));
+    last.values().removeIf(one -> one.acknowledged() || !isInRound(one.failedNanos));
+    silent.addAll(last.keySet());
     all.stream()
         .filter(one -> one.send.nanos() > fault.activeNanos)
         .filter(one -> one.acknowledged() || one.send.mode() == SendMode.ONE_WAY)
@@ -272,11 +289,15 @@ public final class ProgramCheck {
     var lost = due.stream().filter(gone::containsKey).toList();
     for (ProgramMessage one : lost) {
       // A timer may be late, and a broker asks again for a commit that got lost.
-      if (isOverdue(one.offset < 0 && !went.test(one))) {
+      boolean overdue = isOverdue(one.offset < 0 && !went.test(one));
+      if (overdue && one.withdrawn && one.deliveries.isEmpty()) {
+        report(DROPPED, one.key(), topic, one.key() + " was committed, and then rolled back.");
+      } else if (overdue) {
         report(Objects.requireNonNull(gone.get(one)), one.key());
       }
     }
     warnOfSends(topic, sent);
+    cover(Covered.FAILED_SEND, sent.stream().anyMatch(one -> isInRound(one.failedNanos)));
     Object count = lost.isEmpty() ? "none" : lost.size();
     boolean hit = faults.stream().allMatch(fault -> sent.stream().anyMatch(fault::exposes));
     String idle = hit ? "" : "; this topic was idle during the fault";

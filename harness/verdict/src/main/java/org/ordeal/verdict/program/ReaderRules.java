@@ -10,6 +10,7 @@ import static org.ordeal.history.AnomalyKind.UNCONSUMED;
 import static org.ordeal.history.AnomalyKind.UNFINISHED;
 import static org.ordeal.history.AnomalyKind.UNPROCESSED;
 import static org.ordeal.verdict.program.WireMessages.NEVER;
+import static org.ordeal.verdict.program.WireMessages.contentOf;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.verdict.program.GroupMembers.TopicReader;
+import org.ordeal.verdict.program.ProgramResult.Covered;
 import org.ordeal.verdict.program.ProgramResult.MessageFlow;
 import org.ordeal.verdict.program.WireEvent.FetchSeen;
 import org.ordeal.verdict.program.WireEvent.LineSeen;
@@ -87,6 +89,7 @@ final class ReaderRules {
       round.warnings.add("%s left %s.".formatted(name, Plurals.counted(dead, "dead letter")));
     }
     long repeated = recent.stream().filter(one -> one.isRepeated(name)).count();
+    round.cover(Covered.REDELIVERY, repeated > 0);
     List<String> lines = new ArrayList<>(topic.lines());
     String verb = round.messages.opened.endToEnd() ? "processed" : "committed";
     String counts = "%d not %s, %d delivered twice".formatted(owed.size(), verb, repeated);
@@ -108,6 +111,7 @@ final class ReaderRules {
     }
     List<WireDelivery> got = sent.stream().flatMap(one -> one.to(name).stream()).toList();
     long finished = got.stream().filter(one -> one.finished).count();
+    round.cover(Covered.CONSUMPTION, finished > 0);
     if (2 * got.stream().filter(one -> one.committedEarly).count() > finished) {
       round.warnings.add(name + " commits most messages before their lines: a crash loses some.");
     }
@@ -140,13 +144,13 @@ final class ReaderRules {
     var done = round.messages.named(message.key()).stream().filter(one -> one.finishedBy(name));
     return message.accepted != null
         && message.to(name).stream().anyMatch(WireDelivery::isReleased)
-        && done.anyMatch(one -> one.content().equals(message.content()));
+        && done.anyMatch(one -> contentOf(one.wire).equals(contentOf(message.wire)));
   }
 
   private boolean isOwed(ProgramMessage message) {
     WireCopy copy = round.stored.get(message);
     return copy != null
-        && (message.acknowledged() || message.accepted != null)
+        && (message.answer != null || message.failedNanos == NEVER || message.accepted != null)
         && round.isInRound(message.dueFor(name))
         && filters().stream().anyMatch(filter -> passes(filter, message, copy));
   }
@@ -245,7 +249,7 @@ final class ReaderRules {
 
   /**
    * Counts the messages that were first processed after a later message of their sequence, or else
-   * of their queue. Only the first is an anomaly. Lines of two instances may have no known order.
+   * of their queue. Only the first is an anomaly.
    */
   private long checkOrder() {
     Map<String, FinishedWork> newest = new HashMap<>();
@@ -254,15 +258,22 @@ final class ReaderRules {
     for (FinishedWork work : round.messages.work.getOrDefault(name, List.of())) {
       ProgramMessage one = work.message();
       LineSeen line = work.line();
-      String sequence = line.effect() == null ? null : line.effect().sequence();
+      String sequence = line.effect().sequence();
+      String once = Objects.toString(line.effect().once(), "");
+      round.cover(Covered.UNIQUE_EFFECTS, !once.isEmpty() && one.isRepeated(name));
       boolean own = one.wire.topic().equals(reader.topic());
-      if (!own || !seen.add(one.content()) || one.answer == null) {
+      if (!own || !seen.add(contentOf(one.wire)) || one.answer == null) {
         continue; // A send without an answer may be stored at any time.
       }
       String place = Objects.requireNonNullElse(sequence, one.answer.queue());
+      round.cover(Covered.ORDER, sequence != null && newest.containsKey(place));
       var ahead = newest.merge(place, work, (a, b) -> a.message().number > one.number ? a : b);
+      // Sends or lines of two instances have an order only if they do not overlap.
+      ProgramMessage next = ahead.message();
       boolean certain =
-          ahead.line().client().equals(line.client()) || ahead.line().nanos() < line.absentNanos();
+          (next.producer().equals(one.producer()) || one.answeredNanos() < next.send.nanos())
+              && (ahead.line().client().equals(line.client())
+                  || ahead.line().nanos() < line.absentNanos());
       if (!ahead.equals(work) && certain && line.nanos() > round.previous.endNanos()) {
         late++;
         if (sequence != null) {

@@ -1,5 +1,6 @@
 package org.ordeal.verdict.program;
 
+import static com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -34,7 +35,7 @@ public sealed interface WireEvent {
    */
   static List<WireEvent> read(Path directory, long count) throws IOException {
     List<WireEvent> events = new ArrayList<>();
-    ObjectMapper json = new ObjectMapper();
+    ObjectMapper json = new ObjectMapper().disable(FAIL_ON_UNKNOWN_PROPERTIES);
     json.registerSubtypes(WireEvent.class.getPermittedSubclasses());
     try (var lines =
         json.readerFor(WireEvent.class).<WireEvent>readValues(directory.resolve(FILE).toFile())) {
@@ -136,7 +137,6 @@ public sealed interface WireEvent {
       String group,
       String clientId,
       boolean broadcast,
-      boolean fromFirst,
       Map<String, String> filters)
       implements WireEvent {
     public static final String SQL = "SQL92 ";
@@ -188,12 +188,7 @@ public sealed interface WireEvent {
    * @param digest of the key, id or body in the line
    */
   record LineSeen(
-      long nanos,
-      long absentNanos,
-      String client,
-      String group,
-      int digest,
-      @Nullable LineEffect effect)
+      long nanos, long absentNanos, String client, String group, int digest, LineEffect effect)
       implements WireEvent {
     /** Returns the digest that a text has as a body. */
     public static int digestOf(String text) {
@@ -219,7 +214,7 @@ public sealed interface WireEvent {
   /**
    * The further parts of a line that names a message as finished; null for a part that it lacks.
    *
-   * @param once an effect that no key may have twice
+   * @param once an effect and its key, which must not recur; empty if the part did not match
    * @param sequence messages with an equal text must finish in the order of their sends
    */
   record LineEffect(@Nullable String once, @Nullable String sequence) {}

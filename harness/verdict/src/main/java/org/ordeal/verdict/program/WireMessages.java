@@ -89,10 +89,6 @@ final class WireMessages {
       return !wire.keys().isEmpty() ? wire.keys() : wire.id().isEmpty() ? "#" + number : wire.id();
     }
 
-    List<?> content() {
-      return List.of(wire.topic(), wire.keys(), wire.tag(), wire.digest());
-    }
-
     boolean wasAt(String queue, long at) {
       return (offset == at && queue().equals(queue))
           || allDeliveries()
@@ -127,7 +123,7 @@ final class WireMessages {
     }
 
     boolean isDead() {
-      return deliveries.keySet().stream().anyMatch(this::isDead);
+      return deliveries.keySet().stream().anyMatch(one -> isDead(one) && !finishedBy(one));
     }
 
     boolean isDead(String reader) {
@@ -312,8 +308,7 @@ final class WireMessages {
     for (int i = 0; i < send.messages().size(); i++) {
       WireMessage wire = send.messages().get(i);
       // A program may repeat a send as a new message. Without keys, only a unique body shows that.
-      List<?> content =
-          List.of(wire.topic(), wire.keys(), wire.tag(), wire.digest(), send.source().client());
+      List<?> content = List.of(contentOf(wire), send.source().client());
       ProgramMessage message = messageOf(send, wire, content, half);
       if (!message.acknowledged() && (answer != null || message.answer == null)) {
         message.send = send;
@@ -331,9 +326,8 @@ final class WireMessages {
         known.put(form, message);
       }
       if (answer != null && message.offset >= 0) {
-        known.put(
-            List.of(answer.queue(), answer.offset() + i, wire.digest(), wire.bornMillis()),
-            message);
+        var place = List.of(answer.queue(), answer.offset() + i, wire.digest(), wire.bornMillis());
+        known.put(place, message);
       }
     }
   }
@@ -350,6 +344,10 @@ final class WireMessages {
     long timeout = send.nanos() + ProgramCheck.EXPOSED_NANOS;
     boolean failed = answer == null || answer.weaker() || answer.nanos() > timeout;
     return failed && send.mode() != SendMode.ONE_WAY ? timeout : NEVER;
+  }
+
+  static List<?> contentOf(WireMessage wire) {
+    return List.of(wire.topic(), wire.keys(), wire.tag(), wire.digest());
   }
 
   private static List<?> attemptsOf(WireMessage wire) {
@@ -379,6 +377,8 @@ final class WireMessages {
     if (message != null && message.dueNanos > decision.nanos() && !message.withdrawn) {
       message.withdrawn = !decision.commits();
       message.dueNanos = decision.commits() ? decision.nanos() : NEVER;
+    } else if (message != null) {
+      message.withdrawn |= !decision.commits(); // It stays due: its commit was a promise.
     }
   }
 
@@ -387,9 +387,11 @@ final class WireMessages {
     fetches.computeIfAbsent(List.of(reader, fetch.queue()), _ -> new ArrayList<>()).add(fetch);
     for (WireCopy copy : fetch.copies()) {
       WireDelivery delivery = new WireDelivery(fetch, copy);
-      var before =
-          find(copy).map(one -> one.deliveries.computeIfAbsent(reader, _ -> new ArrayList<>()));
+      Optional<ProgramMessage> sent = find(copy);
+      var before = sent.map(one -> one.deliveries.computeIfAbsent(reader, _ -> new ArrayList<>()));
       before.ifPresent(earlier -> earlier.add(delivery));
+      // A rollback may get lost, and the checker commit.
+      sent.filter(one -> one.dueNanos == NEVER).ifPresent(one -> one.dueNanos = fetch.nanos());
       if (fetch.scanned() == null) {
         delivery.againNanos = after(fetch, fetch.invisibleMillis());
       } else {

@@ -1,7 +1,6 @@
 package org.ordeal.verdict.program;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toCollection;
 import static org.ordeal.history.AnomalyKind.CHECK_FAILED;
 import static org.ordeal.history.AnomalyKind.DROPPED;
 import static org.ordeal.history.AnomalyKind.REPEATED_EFFECT;
@@ -11,12 +10,11 @@ import static org.ordeal.verdict.program.WireMessages.NEVER;
 import static org.ordeal.verdict.program.WireMessages.SECOND;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.verdict.program.ProgramResult.Covered;
 import org.ordeal.verdict.program.WireEvent.AcceptSeen;
@@ -34,8 +32,8 @@ import org.ordeal.verdict.program.WireMessages.ProgramMessage;
  */
 record WorkRules(ProgramCheck round, WireMessages messages) {
 
-  /** Reports to the round after its readers have, and returns what the round has covered. */
-  Set<Covered> check() {
+  /** Reports to the round after its readers have. */
+  void check() {
     if (messages.demands.accepts()) {
       checkAccepted();
     }
@@ -43,24 +41,8 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     if (messages.demands.checks()) {
       checkCommand();
     }
-    return Stream.of(Covered.values()).filter(this::covers).collect(toCollection(TreeSet::new));
-  }
-
-  private boolean covers(Covered part) {
-    var effects = round.recent(LineSeen.class).flatMap(one -> Stream.ofNullable(one.effect()));
-    var all = messages.all.stream();
-    return switch (part) {
-      case CONSUMPTION -> all.anyMatch(ProgramMessage::isFinished);
-      case PROCESSING -> !messages.work.isEmpty();
-      case ACCEPTED_KEYS -> messages.demands.accepts();
-      case UNIQUE_EFFECTS -> effects.anyMatch(one -> one.once() != null);
-      case ORDER -> effects.anyMatch(one -> one.sequence() != null);
-      case YOUR_CHECK -> messages.demands.checks();
-      case REDELIVERY ->
-          all.anyMatch(one -> one.deliveries.keySet().stream().anyMatch(one::isRepeated));
-      case FAILED_SEND -> all.anyMatch(one -> round.isInRound(one.failedNanos));
-      case TRANSACTION_CHECK -> round.recent(TransactionChecked.class).findAny().isPresent();
-    };
+    round.cover(Covered.PROCESSING, !messages.work.isEmpty());
+    round.cover(Covered.TRANSACTION_CHECK, round.recent(TransactionChecked.class).count() > 0);
   }
 
   private void checkAccepted() {
@@ -68,25 +50,33 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     List<String> keys = lines.map(AcceptSeen::key).distinct().toList();
     var accepted = messages.all.stream().filter(one -> one.accepted != null);
     var topics = accepted.collect(groupingBy(one -> one.wire.topic()));
-    if (keys.isEmpty() || topics.isEmpty()) {
+    if (topics.isEmpty() || keys.isEmpty()) {
       round.gap("No line that --accepted matches names the key, the id or the body of a message.");
-    } else {
-      keys.forEach(this::requireProcessed);
-      topics.forEach(this::requireAccepted);
+      return;
+    } else if (round.recent(AcceptSeen.class).allMatch(one -> one.nanos() < round.lastFaultNanos)) {
+      round.gap("No line matched --accepted after the fault.");
     }
+    // An unread topic ends the way of a key, unless it has copies of keys that are processed.
+    Set<String> ends = new HashSet<>(messages.demands.unread());
+    var ways = keys.stream().map(messages::named);
+    var processed = ways.filter(way -> way.stream().anyMatch(ProgramMessage::isFinished));
+    processed.flatMap(List::stream).forEach(one -> ends.remove(one.wire.topic()));
+    keys.forEach(key -> requireProcessed(key, ends));
+    topics.forEach(this::requireAccepted);
+    round.covered.add(Covered.ACCEPTED_KEYS);
   }
 
   /** A key must be processed, and reach each topic to which the program has tried to send it. */
-  private void requireProcessed(String key) {
+  private void requireProcessed(String key, Set<String> ends) {
     List<ProgramMessage> all = messages.named(key);
     Predicate<ProgramMessage> lost = one -> one.acknowledged() && round.gone.containsKey(one);
     if (all.stream().anyMatch(lost.or(round.reported::contains))) {
       return;
     }
     var topics = all.stream().collect(groupingBy(one -> one.wire.topic()));
-    boolean done = all.stream().anyMatch(this::isDone);
-    Predicate<ProgramMessage> arrived = one -> round.stored.containsKey(one) && !one.isDead();
-    topics.values().removeIf(same -> done && same.stream().anyMatch(arrived.or(this::isDone)));
+    boolean done = all.stream().anyMatch(m -> m.isFinished() || ends.contains(m.wire.topic()));
+    Predicate<ProgramMessage> arrived = one -> round.stored.containsKey(one) || one.isFinished();
+    topics.values().removeIf(same -> done && same.stream().anyMatch(arrived.and(m -> !m.isDead())));
     if ((!done || !topics.isEmpty()) && round.isOverdue(true)) {
       var last = topics.values().stream().map(List::getLast).findFirst();
       String why = last.map(this::fate).orElse("no send of it reached a broker");
@@ -121,6 +111,8 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
         round.report(UNACCEPTED, one.key(), topic, one.key() + " was processed, not accepted.");
       } else if (half && lags.length > 0) {
         round.gap(topic + ": a kill may have cut off --accepted. Print it in the checker too.");
+      } else if (accepted.stream().noneMatch(other -> other.producer().equals(one.producer()))) {
+        round.gap("--accepted names no key that was sent to " + one.producer() + ".");
       } else {
         doubted++;
       }
@@ -164,15 +156,15 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     for (LineSeen line : messages.events(LineSeen.class).toList()) {
       if (line.effect() instanceof LineEffect(String once, _) && once != null) {
         int count = counts.merge(List.of(line.group(), once, line.digest()), 1, Integer::sum);
-        // Two keys may have one digest.
-        var same = messages.named(line.digest());
-        long keys = same.stream().map(one -> one.wire.keys()).distinct().count();
-        if (keys > 0 && count == keys + 1 && line.nanos() > round.previous.endNanos()) {
-          String key = same.getFirst().key();
-          String what = "The effect '%s' happened twice for %s.".formatted(once, key);
-          round.report(REPEATED_EFFECT, key, same.getFirst().wire.topic(), what);
+        List<ProgramMessage> same = once.isEmpty() ? List.of() : messages.named(line.digest());
+        if (count == 2 && !same.isEmpty() && line.nanos() > round.previous.endNanos()) {
+          String what = "The effect '%s' happened twice.".formatted(once);
+          round.report(REPEATED_EFFECT, same.getFirst().key(), same.getFirst().wire.topic(), what);
         }
       }
+    }
+    if (!counts.isEmpty() && !round.covered.contains(Covered.UNIQUE_EFFECTS)) {
+      round.gap("(?<once>...) matched for no message that came twice, so it tested nothing.");
     }
   }
 
@@ -181,7 +173,8 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     var own = round.recent(CheckRan.class).filter(one -> one.nanos() > round.reading.begunNanos());
     CheckRan ran = own.reduce(new CheckRan(0, -1, ""), (_, later) -> later);
     String what = "--check ended with %d. %s".formatted(ran.exitCode(), ran.output()).strip();
-    if (List.of(-1, 126, 127).contains(ran.exitCode())) {
+    round.cover(Covered.YOUR_CHECK, !List.of(-1, 126, 127).contains(ran.exitCode()));
+    if (!round.covered.contains(Covered.YOUR_CHECK)) {
       round.gap(("--check gave no answer. " + ran.output()).strip());
     } else if (ran.exitCode() != 0 && (!round.gone.isEmpty() || !round.openUntil.isEmpty())) {
       round.gap("Messages are lost or still held back, which may be why " + what);
