@@ -47,7 +47,7 @@ record ComposeServices(Manifest manifest, YamlValue document) {
 
   void read() {
     if (!services().isEmpty() && document.at("include").isPresent()) {
-      manifest.partialServices().add("");
+      manifest.partialServices.add("");
     }
     document
         .at("configs")
@@ -56,7 +56,7 @@ record ComposeServices(Manifest manifest, YamlValue document) {
             (name, config) -> {
               YamlValue text = config.at("content");
               if (text.isPresent()) {
-                manifest.embedded().add(new Embedded(name, name, text.text(), text.firstLine()));
+                manifest.embedded.add(new Embedded(name, name, text.text(), text.firstLine()));
               }
             });
     services().forEach(this::service);
@@ -64,7 +64,7 @@ record ComposeServices(Manifest manifest, YamlValue document) {
 
   private void service(String name, YamlValue service) {
     Container container = container(service);
-    manifest.containers().add(container);
+    manifest.containers.add(container);
     boolean ofRocketmq = container.image().name().contains("rocketmq");
     // A file that overrides or extends another declares only a part of a service.
     boolean whole =
@@ -75,16 +75,16 @@ record ComposeServices(Manifest manifest, YamlValue document) {
       broker(name, service, container);
     } else if (container.runsOther()) {
       List<FileMount> mounts = mounts(service);
-      mounts.forEach(mount -> manifest.companionFiles().add(mount.source()));
+      mounts.forEach(mount -> manifest.companionFiles.add(mount.source()));
       container
           .command()
           .flatMap(word -> mounts.stream().flatMap(mount -> mount.sourceOf(word).stream()))
-          .forEach(manifest.companionFiles()::add);
+          .forEach(manifest.companionFiles::add);
     } else if (!whole) {
-      manifest.partialServices().add(name);
+      manifest.partialServices.add(name);
     } else if (service.at("volumes").isPresent()
         && (ofRocketmq || service.at("build").isPresent())) {
-      manifest.partialServices().add("");
+      manifest.partialServices.add("");
     }
   }
 

@@ -218,7 +218,7 @@ final class ConfigurationFiles {
     return files.stream().anyMatch(file -> file.kind() == ServerKind.PROXY)
         || manifests
             .of(files)
-            .flatMap(one -> one.containers().stream())
+            .flatMap(one -> one.containers.stream())
             .anyMatch(Container::runsProxy);
   }
 
@@ -355,7 +355,7 @@ final class ConfigurationFiles {
   private List<PropertyLines> configMaps(Manifest manifest) {
     manifests.add(manifest);
     List<PropertyLines> files = new ArrayList<>();
-    for (Manifest.Embedded entry : manifest.embedded()) {
+    for (Manifest.Embedded entry : manifest.embedded) {
       Optional<PropertyLines> file = embedded(manifest.name() + "#" + entry.key(), entry);
       file.ifPresent(files::add);
       file.ifPresentOrElse(

@@ -109,7 +109,7 @@ final class FileLocator {
       return isBelow(source, reader) && !Files.exists(Path.of(source));
     }
     List<String> files =
-        manifests.stream().flatMap(m -> m.embedded().stream()).map(Embedded::source).toList();
+        manifests.stream().flatMap(m -> m.embedded.stream()).map(Embedded::source).toList();
     String map = source.replaceFirst("/.*", "/");
     return isKnown(source)
         && !files.contains(source)
@@ -137,7 +137,7 @@ final class FileLocator {
                 .filter(
                     located ->
                         manifests.stream()
-                            .flatMap(manifest -> manifest.readers().stream())
+                            .flatMap(manifest -> manifest.readers.stream())
                             .noneMatch(
                                 other -> !other.equals(reader) && located.isMountedBy(other)))
                 .toList(),

@@ -34,25 +34,14 @@ final class KubernetesObjects {
       Set.of("configMap", "secret", "projected", "downwardAPI");
 
   private final Manifest manifest;
-  private final List<KubeService> services = new ArrayList<>();
-  private final List<PodSet> sets = new ArrayList<>();
-  private boolean renames;
+  final List<KubeService> services = new ArrayList<>();
+  final List<PodSet> sets = new ArrayList<>();
+
+  /** True if it is a kustomization that gives objects other names or namespaces. */
+  boolean renames;
 
   KubernetesObjects(Manifest manifest) {
     this.manifest = manifest;
-  }
-
-  List<KubeService> services() {
-    return services;
-  }
-
-  List<PodSet> sets() {
-    return sets;
-  }
-
-  /** Returns whether it is a kustomization that gives objects other names or namespaces. */
-  boolean renames() {
-    return renames;
   }
 
   void read(YamlValue object) {
@@ -62,7 +51,7 @@ final class KubernetesObjects {
         .fields()
         .forEach(
             (key, value) ->
-                manifest.embedded().add(new Embedded(name, key, value.text(), value.firstLine())));
+                manifest.embedded.add(new Embedded(name, key, value.text(), value.firstLine())));
     renames |=
         Stream.of("resources", "bases").anyMatch(key -> !object.at(key).items().isEmpty())
             && Stream.of("namespace", "namePrefix", "nameSuffix")
@@ -104,7 +93,7 @@ final class KubernetesObjects {
         .flatMap(part -> pod.at(part).items().stream())
         .forEach(one -> manifest.mention(container(one, pod)));
     List<YamlValue> containers = pod.at("containers").items();
-    containers.forEach(one -> manifest.containers().add(container(one, pod)));
+    containers.forEach(one -> manifest.containers.add(container(one, pod)));
     Stream.concat(
             containers.stream().filter(one -> runsBroker(one, pod)),
             containers.stream()
@@ -166,7 +155,7 @@ final class KubernetesObjects {
                 variables,
                 store,
                 Hosts.UNKNOWN);
-        manifest.readers().add(reader(pod, spec, spec.at("volumes")));
+        manifest.readers.add(reader(pod, spec, spec.at("volumes")));
       }
     }
   }

@@ -88,13 +88,22 @@ final class Manifest {
   private final String name;
   private final String text;
   private final Map<String, String> keysByVariable;
-  private final List<Embedded> embedded = new ArrayList<>();
-  private final List<Reader> readers = new ArrayList<>();
+  final List<Embedded> embedded = new ArrayList<>();
+  final List<Reader> readers = new ArrayList<>();
   private final Set<String> words = new HashSet<>();
-  private final KubernetesObjects objects;
-  private final Set<String> partialServices = new HashSet<>();
-  private final Set<String> companionFiles = new TreeSet<>();
-  private final List<Container> containers = new ArrayList<>();
+  final KubernetesObjects objects;
+
+  /**
+   * The services that may be brokers but are not readers. A partly declared service is listed by
+   * name, any other service as an empty name.
+   */
+  final Set<String> partialServices = new HashSet<>();
+
+  /** The sources of what NameServers, controllers and the like mount. */
+  final Set<String> companionFiles = new TreeSet<>();
+
+  /** The containers of all services and pods. */
+  final List<Container> containers = new ArrayList<>();
 
   /**
    * Reads objects, also in lists of them.
@@ -155,18 +164,6 @@ final class Manifest {
     return Objects.equals(Path.of(name).getParent(), Path.of(other.name).getParent());
   }
 
-  List<Embedded> embedded() {
-    return embedded;
-  }
-
-  List<Reader> readers() {
-    return readers;
-  }
-
-  KubernetesObjects objects() {
-    return objects;
-  }
-
   /**
    * Adds a reader, with the files that its command writes.
    *
@@ -181,24 +178,6 @@ final class Manifest {
     readers.add(
         new Reader(
             this, reader.pods(), sources, reader.mounts(), reader.variableMaps(), reader.hints()));
-  }
-
-  /**
-   * Returns the services that may be brokers but are not readers. A partly declared service is
-   * listed by name, any other service as an empty name.
-   */
-  Set<String> partialServices() {
-    return partialServices;
-  }
-
-  /** Returns the sources of what NameServers, controllers and the like mount. */
-  Set<String> companionFiles() {
-    return companionFiles;
-  }
-
-  /** Returns the containers of all services and pods. */
-  List<Container> containers() {
-    return containers;
   }
 
   /** Records the keys that the command or the environment of a container names. */

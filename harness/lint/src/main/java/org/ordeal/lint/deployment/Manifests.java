@@ -49,7 +49,7 @@ final class Manifests {
   }
 
   Stream<Reader> readers() {
-    return manifests.stream().flatMap(manifest -> manifest.readers().stream());
+    return manifests.stream().flatMap(manifest -> manifest.readers.stream());
   }
 
   /** Returns the manifests that may belong to the cluster of some files. */
@@ -59,7 +59,7 @@ final class Manifests {
     return manifests.stream()
         .filter(
             manifest ->
-                manifest.readers().isEmpty() || own.isEmpty() || own.contains(manifest.name()));
+                manifest.readers.isEmpty() || own.isEmpty() || own.contains(manifest.name()));
   }
 
   /**
@@ -93,7 +93,7 @@ final class Manifests {
 
   /** Returns the files on disk that NameServers and controllers read, and that were not added. */
   List<Path> missingCompanions() {
-    return missing(manifests.stream().flatMap(manifest -> manifest.companionFiles().stream()));
+    return missing(manifests.stream().flatMap(manifest -> manifest.companionFiles.stream()));
   }
 
   private List<Path> missing(Stream<String> sources) {
@@ -116,7 +116,7 @@ final class Manifests {
     List<PropertyLines> files = new ArrayList<>();
     for (Manifest manifest : manifests) {
       Map<String, PropertyLines> sets = new LinkedHashMap<>();
-      for (Reader reader : manifest.readers()) {
+      for (Reader reader : manifest.readers) {
         BrokerPods pods = completed(reader);
         boolean needsNone = needsNoFile(reader, pods);
         if (locator.read(reader).isEmpty()
@@ -269,7 +269,7 @@ final class Manifests {
   private boolean isOverridden(Reader reader) {
     return manifests.stream()
         .filter(reader.manifest()::isBeside)
-        .anyMatch(other -> other.partialServices().contains(reader.pods().name()));
+        .anyMatch(other -> other.partialServices.contains(reader.pods().name()));
   }
 
   /** Returns pods with the variables and the Services that other manifests declare. */
@@ -278,13 +278,13 @@ final class Manifests {
     if (!(pods.hosts() instanceof KubernetesHosts alone)) {
       return pods;
     }
-    List<KubernetesObjects> all = manifests.stream().map(Manifest::objects).toList();
+    List<KubernetesObjects> all = manifests.stream().map(one -> one.objects).toList();
     return pods.dialling(
-        all.stream().anyMatch(KubernetesObjects::renames)
+        all.stream().anyMatch(objects -> objects.renames)
             ? Hosts.UNKNOWN
             : new KubernetesHosts(
-                all.stream().flatMap(objects -> objects.services().stream()).toList(),
-                all.stream().flatMap(objects -> objects.sets().stream()).toList(),
+                all.stream().flatMap(objects -> objects.services.stream()).toList(),
+                all.stream().flatMap(objects -> objects.sets.stream()).toList(),
                 alone.namespace(),
                 alone.sharesLoopback()));
   }
@@ -301,7 +301,7 @@ final class Manifests {
 
   /** Returns whether a file is in a mounted folder from which the brokers read only other files. */
   boolean isSpare(PropertyLines file) {
-    return manifests.stream().allMatch(manifest -> manifest.partialServices().isEmpty())
+    return manifests.stream().allMatch(manifest -> manifest.partialServices.isEmpty())
         && locator.stream()
             .filter(located -> located.manifest() == null && located.file().equals(file))
             .filter(
