@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
@@ -25,27 +24,6 @@ import org.ordeal.reports.StoreIndex;
  * made private are withheld even so: they hold secrets that allow more than reading.
  */
 public final class StoreServer implements AutoCloseable {
-
-  private static final Map<String, String> TYPES =
-      Map.of(
-          "html",
-          HTML,
-          "css",
-          "text/css",
-          "md",
-          TEXT,
-          "json",
-          "application/json",
-          "jsonl",
-          TEXT,
-          "xml",
-          "application/xml",
-          "log",
-          TEXT,
-          "hlog",
-          TEXT,
-          "conf",
-          TEXT);
 
   private final Path store;
   private final LoopbackServer server;
@@ -136,8 +114,14 @@ public final class StoreServer implements AutoCloseable {
 
   private static String type(Path file) {
     String name = String.valueOf(file.getFileName());
-    return TYPES.getOrDefault(
-        name.substring(name.lastIndexOf('.') + 1), "application/octet-stream");
+    return switch (name.substring(name.lastIndexOf('.') + 1)) {
+      case "html" -> HTML;
+      case "css" -> "text/css";
+      case "json" -> "application/json";
+      case "xml" -> "application/xml";
+      case "md", "jsonl", "log", "hlog", "conf" -> TEXT;
+      default -> "application/octet-stream";
+    };
   }
 
   @Override
