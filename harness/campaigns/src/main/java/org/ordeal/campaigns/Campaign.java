@@ -177,7 +177,7 @@ public final class Campaign<R> {
       String titles = String.join("; ", batch.stream().map(state -> state.job.title()).toList());
       String left =
           timeLeft(Duration.ofNanos(System.nanoTime() - startNanos), executed, open.size());
-      testbed.output().log("%d to go%s: %s".formatted(open.size(), left, titles));
+      testbed.log("%d to go%s: %s".formatted(open.size(), left, titles));
     }
     return () -> {
       finish(batch, execute(batch.stream().map(state -> state.job).toList()));
@@ -260,7 +260,7 @@ public final class Campaign<R> {
       boolean late =
           !rest.isEmpty() && invocation.nanosLeft() < (System.nanoTime() - begunNanos) / 2;
       if (late) {
-        testbed.output().log("No time is left for the remaining faults.");
+        testbed.log("No time is left for the remaining faults.");
       }
       if (rest.isEmpty()
           || late
@@ -270,11 +270,9 @@ public final class Campaign<R> {
         return worst;
       }
       testbed.stopIfAsked(); // a pass with rounds left is no result
-      testbed
-          .output()
-          .log(
-              "%s: %s. A new cluster takes the remaining %d rounds."
-                  .formatted(run.directory().path(), verdict.label(), rest.size()));
+      testbed.log(
+          "%s: %s. A new cluster takes the remaining %d rounds."
+              .formatted(run.directory().path(), verdict.label(), rest.size()));
       next = joined(plan, rest);
     }
   }

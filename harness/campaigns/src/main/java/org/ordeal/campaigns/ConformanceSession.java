@@ -54,9 +54,7 @@ public record ConformanceSession(
 
   /** Returns {@link #build(String, Map)} for a system that is started; otherwise nothing. */
   public String build() {
-    return running == null
-        ? build(Systems.resolve(system, testbed.output()::log).digest(), properties)
-        : "";
+    return running == null ? build(Systems.resolve(system, testbed::log).digest(), properties) : "";
   }
 
   /** Returns the digest of a system, followed by a digest of its properties if it has any. */
@@ -164,7 +162,7 @@ public record ConformanceSession(
     if (running != null) {
       return action.with(running.get());
     }
-    Consumer<String> log = testbed.output()::log;
+    Consumer<String> log = testbed::log;
     try (RunningCluster cluster =
         Targets.launch(
             testbed.instrumented(Systems.resolve(system, log)), properties, directory, log)) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterRuntime;
@@ -45,7 +46,7 @@ import org.ordeal.workloads.Workloads;
  * so that tests can replace the clusters.
  */
 public class Testbed {
-  private final Output output;
+  private final Consumer<String> output;
   private final Interruption interruption;
   private final Map<String, SystemUnderTest> systems = new ConcurrentHashMap<>();
   private final Set<String> started = ConcurrentHashMap.newKeySet();
@@ -56,10 +57,10 @@ public class Testbed {
   boolean failsFast;
 
   /** Creates a testbed that prints only the verdicts of rounds. */
-  public Testbed(Output output, Interruption interruption) {
+  public Testbed(Consumer<String> output, Interruption interruption) {
     this.output = output;
     this.interruption = interruption;
-    this.progress = Progress.onlyVerdicts(line -> output.log("round " + line));
+    this.progress = Progress.onlyVerdicts(line -> output.accept("round " + line));
   }
 
   /** Sets the listener for the stages and counters of each run. */
@@ -72,7 +73,7 @@ public class Testbed {
   public Testbed sideBySide(int processors, long freeMebibytes) {
     clusters = Math.clamp(Math.min(processors / 3, freeMebibytes / 4096), 1, 4);
     // The counters of several runs cannot share one line.
-    return clusters == 1 ? this : showing(Progress.onlyVerdicts(output::log));
+    return clusters == 1 ? this : showing(Progress.onlyVerdicts(output));
   }
 
   /** Sets whether a new failure ends its job, so that no cluster takes the remaining rounds. */
@@ -162,8 +163,9 @@ public class Testbed {
     return Digests.ofClassPath(System.getProperty("java.class.path"));
   }
 
-  public Output output() {
-    return output;
+  /** Prints a line of progress. */
+  public void log(String line) {
+    output.accept(line);
   }
 
   public Progress progress() {
@@ -177,7 +179,7 @@ public class Testbed {
    */
   public SystemUnderTest system(RunSpec spec) {
     runtime(spec).requireAvailable();
-    return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output::log));
+    return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output));
   }
 
   /**

@@ -1,21 +1,17 @@
 package org.ordeal.campaigns;
 
 import java.io.StringWriter;
+import java.util.function.Consumer;
 import org.ordeal.runner.run.Interruption;
 
-/** Keeps the lines of a campaign, progress and results together. */
-public final class Lines implements Output {
+/** Keeps the lines of a campaign. */
+public final class Lines implements Consumer<String> {
 
   private final StringWriter text = new StringWriter();
 
   @Override
-  public void log(String line) {
+  public void accept(String line) {
     text.append(line).append('\n');
-  }
-
-  @Override
-  public void result(String line) {
-    log(line);
   }
 
   @Override

@@ -3,7 +3,6 @@ package org.ordeal.cli;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.container.ContainerDoctor;
 import org.ordeal.cluster.container.ContainerRuntime;
@@ -11,9 +10,7 @@ import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.cluster.runtime.Doctor;
 import org.ordeal.cluster.runtime.Doctor.Diagnosis;
 import org.ordeal.model.failure.ExitCode;
-import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code ordeal doctor}. */
 @Command(
@@ -22,22 +19,14 @@ import picocli.CommandLine.Option;
     footer = "  ordeal doctor")
 final class DoctorCommand extends Subcommand {
 
-  @Option(names = "--json", description = "Print one JSON object.")
-  boolean json;
-
   @Override
   public Integer call() {
     PrintWriter out = out();
-    PrintWriter err = err();
-    ProcessRuntime.sweep(json ? err::println : out::println);
-    ContainerRuntime.sweep(json ? err::println : out::println);
+    ProcessRuntime.sweep(out::println);
+    ContainerRuntime.sweep(out::println);
     List<Diagnosis> diagnoses = new ArrayList<>(Doctor.examine());
     diagnoses.addAll(ContainerDoctor.examine());
-    boolean fit = diagnoses.stream().noneMatch(Diagnosis::hinders);
-    if (json) {
-      out.println(Documents.text(Map.of("fit", fit, "findings", diagnoses)));
-      return (fit ? ExitCode.PASS : ExitCode.ENVIRONMENT).number();
-    }
+    boolean fit = diagnoses.stream().noneMatch(one -> one.state() == Doctor.Health.FATAL);
     for (Diagnosis diagnosis : diagnoses) {
       out.printf(
           "%-8s %-18s %s%n", diagnosis.state().label(), diagnosis.subject(), diagnosis.message());

@@ -7,14 +7,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.ServiceLoader;
-import java.util.regex.Pattern;
 import org.ordeal.model.configuration.Secrets;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.Suggestions;
-import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -24,9 +20,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Turns whatever ends a command early into one sentence on standard error and an exit code. */
 final class ErrorHandler implements IParameterExceptionHandler, IExecutionExceptionHandler {
-
-  /** Words of a command line that need the detection benchmark, which is a plug-in. */
-  private static final Pattern DETECTION = Pattern.compile("detect|(--[a-z-]+=)?mutant:.*");
 
   private final PrintWriter err;
   private final List<String> arguments;
@@ -46,9 +39,6 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
     if (failure instanceof UnmatchedArgumentException unmatched
         && !unmatched.getUnmatched().isEmpty()) {
       String word = unmatched.getUnmatched().getFirst();
-      if (command.getCommandName().equals("dev") && lacksDetection(word)) {
-        return handle(noDetection(word));
-      }
       boolean option = word.startsWith("-");
       List<String> known = new ArrayList<>();
       if (option) {
@@ -79,27 +69,8 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
   }
 
   private int handle(OrdealException failure) {
-    OrdealException told = failure;
-    for (String word : arguments) {
-      if (failure instanceof UsageException && word.contains(":") && lacksDetection(word)) {
-        told = noDetection(word);
-      }
-    }
-    err.println("ordeal: " + told.getMessage());
-    return told.exitCode().number();
-  }
-
-  private static boolean lacksDetection(String word) {
-    return DETECTION.matcher(word).matches()
-        && ServiceLoader.load(PluginCommand.class).stream()
-            .map(plugin -> plugin.type().getAnnotation(CommandLine.Command.class))
-            .noneMatch(command -> command != null && command.name().equals("detect"));
-  }
-
-  private static OrdealException noDetection(String word) {
-    return new EnvironmentException(
-        "'%s' needs a checkout of the repository: a release has neither mutants nor forks."
-            .formatted(word));
+    err.println("ordeal: " + failure.getMessage());
+    return failure.exitCode().number();
   }
 
   private int internal(Throwable failure) {

@@ -64,9 +64,9 @@ class CommandLineTest {
         "run durability --system mutant:x",
         "test --system=mutant:x --store=target/store"
       })
-  void shouldSayThatAReleaseHasNoMutants(String text) {
-    assertThat(inARelease(text.split(" "))).isEqualTo(75);
-    assertThat(err.toString()).hasLineCount(1).contains("needs a checkout of the repository");
+  void shouldKnowNoMutantsInARelease(String text) {
+    assertThat(inARelease(text.split(" "))).isEqualTo(64);
+    assertThat(err.toString()).containsAnyOf("'detect'", "'mutant:x'");
   }
 
   @Test

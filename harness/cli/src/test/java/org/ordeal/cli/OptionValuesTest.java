@@ -35,7 +35,7 @@ class OptionValuesTest {
   void shouldHaveAtMost85DistinctOptions() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     assertThat(options(Main.commandLine(nowhere, nowhere)).distinct().sorted())
-        .contains("--events", "--policy", "--tag")
+        .contains("--events", "--policy", "--save")
         .hasSizeLessThanOrEqualTo(85);
   }
 
@@ -116,5 +116,19 @@ class OptionValuesTest {
         .contains("0.5", "3Gi", "pool:", "TZ", "PodMain", "my-harness", "maxMessageSize=9999")
         .containsOnlyOnce("registry")
         .doesNotContain("pod.yaml");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "audit --namesrv h:1 --selector a=b, --selector needs --kubernetes",
+    "matrix --print, --print needs --kubernetes",
+    "matrix --kubernetes n --print --shard 1/2, --shard cannot be combined",
+    "audit --kubernetes n --during true, --during cannot be combined"
+  })
+  void shouldRefuseOptionsThatDoNotFitWhereTheCommandRuns(String line, String message) {
+    CommandRun run = CommandRun.of(line.split(" "));
+
+    assertThat(run.code()).as(run.output()).isEqualTo(64);
+    assertThat(run.output()).contains(message);
   }
 }

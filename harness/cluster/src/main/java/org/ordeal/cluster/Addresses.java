@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.ImpossibleException;
 
 /** Addresses of nodes and of the links between them, as a runtime has laid them out. */
@@ -44,6 +45,14 @@ public interface Addresses {
    * For a port that is not a wildcard it is always the bound one.
    */
   int seen(PlannedNode from, PlannedNode to, Port port);
+
+  /** Returns the first port of each server of a kind as {@code name:port}, as a node dials it. */
+  default List<String> dialled(
+      SystemUnderTest system, ClusterSpec spec, PlannedNode from, NodeKind kind) {
+    return spec.members(kind).stream()
+        .map(to -> to.name() + ":" + seen(from, to, system.ports(spec, to).getFirst()))
+        .toList();
+  }
 
   /** Returns the node's own directory, as its process sees it: configuration, logs. */
   Path directory(PlannedNode node);

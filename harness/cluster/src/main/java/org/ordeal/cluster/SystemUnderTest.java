@@ -28,7 +28,7 @@ public interface SystemUnderTest {
   /** Returns why it cannot be run in this way, as a sentence; empty where it can. */
   Optional<String> refusal(ClusterSpec spec);
 
-  /** Returns the ports that a broker or NameServer of such a cluster listens on. */
+  /** Returns the ports that a server of such a cluster listens on; clients dial the first. */
   List<Port> ports(ClusterSpec spec, PlannedNode node);
 
   /** Returns the program of a broker or NameServer of such a cluster. */

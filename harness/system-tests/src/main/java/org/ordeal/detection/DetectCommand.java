@@ -193,9 +193,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
     String digest = Systems.resolve(system(), _ -> {}).digest();
     Gate gate = new Gate(new Gate.Named(system(), null, _ -> digest)).only(only);
     Path policy = dist().resolveSibling(POLICY);
-    return () ->
-        gate.decide(
-            policy, Gate.hasResults(runs) ? List.of(runs) : List.of(), List.of(), List.of());
+    return () -> gate.decide(policy, Gate.hasResults(runs) ? List.of(runs) : List.of(), List.of());
   }
 
   private static List<String> ids(List<Fork> forks) {

@@ -142,7 +142,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                   // A cluster that has acknowledged nothing ends the test, whatever it was for.
                   if (event.equals(TestEvent.ACKS)
                       && outcome.results().messages().acknowledged() > 0) {
-                    outcome.results().acknowledgements().lines().forEach(testbed.output()::log);
+                    outcome.results().acknowledgements().lines().forEach(testbed::log);
                   } else {
                     runs.add(outcome.run());
                     ProgramResult.in(outcome.results()).ifPresent(seen -> program.put(event, seen));
@@ -225,9 +225,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     }
     result = result.despite(event.risks(plan)).named(plan.request().cluster().names());
     result = program == null ? result : result.with(program);
-    testbed
-        .output()
-        .log("%s: %s: %s".formatted(result.outcome().row.word, event.title(), result.text()));
+    testbed.log("%s: %s: %s".formatted(result.outcome().row.word, event.title(), result.text()));
     return result;
   }
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.history.text.Plurals;
-import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 
 /**
@@ -57,29 +56,6 @@ public record Build(String system, String digest, String from, String to, int ru
     return newest("", runs.stream().filter(bare::made).toList())
         .map(found -> new Build(system, digest, found.from, found.to, found.runs))
         .orElse(bare);
-  }
-
-  /**
-   * Returns the runs of the builds that were asked for; all of them where none was.
-   *
-   * @param asked names of systems, or beginnings of their digests
-   * @throws UsageException where no run is of a build that was asked for
-   */
-  static List<StoredRun> only(List<String> asked, List<StoredRun> runs) {
-    for (String build : asked) {
-      if (runs.stream().noneMatch(run -> isOf(run, build))) {
-        throw new UsageException(
-            "No run is of the build '%s'. There are: %s.".formatted(build, describe(runs)));
-      }
-    }
-    return asked.isEmpty()
-        ? runs
-        : runs.stream().filter(run -> asked.stream().anyMatch(b -> isOf(run, b))).toList();
-  }
-
-  private static boolean isOf(StoredRun run, String build) {
-    return run.info().system().equals(build)
-        || (!build.isEmpty() && run.info().systemDigest().startsWith(build));
   }
 
   boolean made(StoredRun run) {

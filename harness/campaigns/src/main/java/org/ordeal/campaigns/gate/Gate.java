@@ -203,14 +203,11 @@ public final class Gate {
    *
    * @param results directories of results, or of stores; may be empty
    * @param baseline directories with the results of an earlier release; may be empty
-   * @param builds the builds to judge, by system name or by the beginning of a digest; empty for
-   *     the newest
    * @throws UsageException if a file is missing or corrupt, a directory has no result, or there is
    *     no such build
    */
-  public GateResult decide(
-      Path policyFile, List<Path> results, List<Path> baseline, List<String> builds) {
-    return decide(Policy.read(policyFile), results, baseline, builds, _ -> true);
+  public GateResult decide(Path policyFile, List<Path> results, List<Path> baseline) {
+    return decide(Policy.read(policyFile), results, baseline, _ -> true);
   }
 
   /**
@@ -222,16 +219,11 @@ public final class Gate {
         run ->
             policy.rules().stream()
                 .anyMatch(rule -> rule instanceof ScenarioRule own && own.asksFor(run));
-    return decide(
-        policy, stores.stream().filter(Gate::hasResults).toList(), List.of(), List.of(), specified);
+    return decide(policy, stores.stream().filter(Gate::hasResults).toList(), List.of(), specified);
   }
 
   private GateResult decide(
-      Policy policy,
-      List<Path> results,
-      List<Path> baseline,
-      List<String> builds,
-      Predicate<StoredRun> wanted) {
+      Policy policy, List<Path> results, List<Path> baseline, Predicate<StoredRun> wanted) {
     List<PolicyRule> rules = policy.only(part, topology);
     for (Path path : Stream.concat(results.stream(), baseline.stream()).toList()) {
       if (!hasResults(path)) {
@@ -249,12 +241,12 @@ public final class Gate {
     ResultStore store = ResultStore.below(results).only(wanted);
     ResultStore earlier =
         ResultStore.below(named.baseline() == null ? baseline : store.baselines());
-    List<StoredRun> candidates = Build.only(builds, store.runs());
     List<RuleResult> ruleResults = new ArrayList<>();
     List<RuleResult> nightly = new ArrayList<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
     Map<Build, BuildResults> baselines = new HashMap<>();
-    List<Build> subjects = rules.stream().map(d -> build(d.scope().system(), candidates)).toList();
+    List<Build> subjects =
+        rules.stream().map(d -> build(d.scope().system(), store.runs())).toList();
     for (Build build : new LinkedHashSet<>(subjects)) {
       BuildResults now = BuildResults.of(build, false, store, this::judge);
       BuildResults before = baseline(now, earlier);

@@ -134,7 +134,7 @@ public record Work(
         throw new UsageException(impossible.get());
       }
       Path directory = RunDirectory.create(store, "conformance").path();
-      var report = session.compare(suite, directory, each -> testbed.output().log(each.text()));
+      var report = session.compare(suite, directory, each -> testbed.log(each.text()));
       testbed.stopIfAsked();
       return log(testbed, report.verdict(), report.write(directory));
     } catch (IOException e) {
@@ -143,7 +143,7 @@ public record Work(
   }
 
   private static Verdict log(Testbed testbed, Verdict verdict, Path result) {
-    testbed.output().log(verdict.label() + ": " + result);
+    testbed.log(verdict.label() + ": " + result);
     return verdict;
   }
 }

@@ -1,7 +1,6 @@
 package org.ordeal.campaigns.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.failure.UsageException;
 
 /** Runs of several builds before one gate. */
 class BuildTest {
@@ -62,20 +60,6 @@ class BuildTest {
   }
 
   @Test
-  void shouldJudgeTheBuildThatIsAskedFor() throws IOException {
-    for (int seed = 4; seed < 6; seed++) {
-      write("aa11", "2026-12-01T11:00:00Z", seed, Verdict.PASS);
-    }
-
-    assertThat(decide("aa1").open()).isTrue();
-    assertThat(decide().open()).isFalse();
-    assertThatThrownBy(() -> decide("dd44"))
-        .isInstanceOf(UsageException.class)
-        .hasMessageContaining(
-            "No run is of the build 'dd44'. There are: rocketmq:5.5.0 (build cc33)");
-  }
-
-  @Test
   void shouldNotBeClosedByFailuresOfAnEarlierBuild() throws IOException {
     write("aa11", "2026-12-01T12:00:00Z", 9, Verdict.FAIL);
     for (int seed = 4; seed < 6; seed++) {
@@ -102,8 +86,7 @@ class BuildTest {
   void shouldNameTheSystemsThatThereAreIfADemandFitsNone() throws IOException {
     Path policy = Files.writeString(directory.resolve("dist.yaml"), "promises: [{system: dist}]");
 
-    assertThat(
-            FakeRun.gate().decide(policy, List.of(directory), List.of(), List.of()).ruleResults())
+    assertThat(FakeRun.gate().decide(policy, List.of(directory), List.of()).ruleResults())
         .singleElement()
         .matches(f -> !f.held() && f.message().contains("There are: rocketmq:5.5.0"));
   }
@@ -134,14 +117,13 @@ class BuildTest {
             """);
 
     GateResult decision =
-        FakeRun.gate().decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
+        FakeRun.gate().decide(policy, List.of(directory.resolve("store")), List.of());
     assertThat(decision.open()).isTrue();
     assertThat(decision.judged()).extracting(Build::digest).containsExactly("cc33", "ee55");
   }
 
-  private GateResult decide(String... builds) throws IOException {
+  private GateResult decide() throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
-    return FakeRun.gate()
-        .decide(policy, List.of(directory.resolve("store")), List.of(), List.of(builds));
+    return FakeRun.gate().decide(policy, List.of(directory.resolve("store")), List.of());
   }
 }

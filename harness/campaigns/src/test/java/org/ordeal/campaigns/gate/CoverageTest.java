@@ -36,7 +36,7 @@ class CoverageTest {
     new FakeRun().writeTo(store.resolve("shard-1"));
     Path policy =
         Files.writeString(store.resolve("policy.yaml"), "guarantees: [{faults: [kill]}]\n" + more);
-    return gate.decide(policy, List.of(store), List.of(), List.of());
+    return gate.decide(policy, List.of(store), List.of());
   }
 
   @ParameterizedTest

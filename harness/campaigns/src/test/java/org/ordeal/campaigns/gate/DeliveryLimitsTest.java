@@ -65,8 +65,7 @@ class DeliveryLimitsTest {
   void shouldNotMeetALimitWithoutDeliveries() throws IOException {
     List<Path> run = List.of(new FakeRun().writeTo(scratch.resolve("runs")));
 
-    assertThat(
-            FakeRun.gate().decide(policy("repeats: 5%"), run, List.of(), List.of()).ruleResults())
+    assertThat(FakeRun.gate().decide(policy("repeats: 5%"), run, List.of()).ruleResults())
         .extracting(RuleResult::status)
         .containsExactly(Status.OK, Status.UNMET);
   }
@@ -91,6 +90,6 @@ class DeliveryLimitsTest {
 
   private GateResult decide(String limit, String run, Path... baseline) throws IOException {
     return new Gate(new Gate.Named(null, null, _ -> ""))
-        .decide(policy(limit), List.of(CASES.resolve(run)), List.of(baseline), List.of());
+        .decide(policy(limit), List.of(CASES.resolve(run)), List.of(baseline));
   }
 }

@@ -33,11 +33,7 @@ class FirstPolicyTest {
       throws IOException {
     return new Gate(new Gate.Named(system, null, _ -> digest))
         .only(List.of(only))
-        .decide(
-            Files.writeString(scratch.resolve("policy.yaml"), policy),
-            List.of(),
-            List.of(),
-            List.of());
+        .decide(Files.writeString(scratch.resolve("policy.yaml"), policy), List.of(), List.of());
   }
 
   private static List<RunSpec> runs(GateResult decision) {

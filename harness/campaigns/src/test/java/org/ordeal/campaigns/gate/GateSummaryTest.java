@@ -39,9 +39,7 @@ class GateSummaryTest {
       runs[i].seed(i).writeTo(store);
     }
     Path policy = Files.writeString(store.resolve("policy.yaml"), POLICY);
-    return FakeRun.gate()
-        .decide(policy, List.of(store), List.of(), List.of())
-        .summary(Verdict::label);
+    return FakeRun.gate().decide(policy, List.of(store), List.of()).summary(Verdict::label);
   }
 
   /** Returns the cells of the first line of the table of flush modes. */
@@ -89,7 +87,7 @@ class GateSummaryTest {
     assertThat(
             FakeRun.gate()
                 .only(List.of("kills"))
-                .decide(store.resolve("policy.yaml"), List.of(store), List.of(), List.of())
+                .decide(store.resolve("policy.yaml"), List.of(store), List.of())
                 .rows())
         .extracting(SummaryRow::status)
         .containsExactly(RowStatus.PASS, RowStatus.FAIL);
@@ -161,7 +159,7 @@ class GateSummaryTest {
     String text = "guarantees: [{unavailability: %s, runs: %d}]".formatted(limit, runs);
     Path policy = Files.writeString(store.resolve("policy.yaml"), text);
 
-    assertThat(FakeRun.gate().decide(policy, List.of(store), List.of(), List.of()).rows())
+    assertThat(FakeRun.gate().decide(policy, List.of(store), List.of()).rows())
         .extracting(SummaryRow::status)
         .containsExactly(status);
   }

@@ -436,7 +436,7 @@ class GateTest {
 
   private GateResult decide(String policy, Path runs) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
-    return FakeRun.gate().decide(file, List.of(runs), List.of(), List.of());
+    return FakeRun.gate().decide(file, List.of(runs), List.of());
   }
 
   private List<RuleResult> refusals(String policy) throws IOException {

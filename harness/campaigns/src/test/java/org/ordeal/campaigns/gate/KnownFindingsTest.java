@@ -133,7 +133,7 @@ class KnownFindingsTest {
             FakeRun.believing(RunDirectory::readResults),
             today,
             new Gate.Named(null, null, _ -> ""))
-        .decide(file, List.of(directory), List.of(), List.of());
+        .decide(file, List.of(directory), List.of());
   }
 
   @ParameterizedTest

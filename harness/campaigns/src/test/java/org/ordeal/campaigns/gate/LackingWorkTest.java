@@ -55,7 +55,7 @@ class LackingWorkTest {
     Path file = Files.writeString(store.resolve("policy.yaml"), policy);
     var named = new Gate.Named("reference", baseline, name -> name.equals(OLD) ? "bb22" : "aa11");
     return new Gate(FakeRun.believing(RunDirectory::readResults), FakeRun.TODAY, named)
-        .decide(file, Gate.hasResults(store) ? List.of(store) : List.of(), List.of(), List.of());
+        .decide(file, Gate.hasResults(store) ? List.of(store) : List.of(), List.of());
   }
 
   private List<Work> lacking(String policy) throws IOException {
@@ -259,8 +259,7 @@ class LackingWorkTest {
             store.resolve("policy.yaml"),
             "guarantees: [{}]\nconformance: [{areas: [pulling], profile: %s}]".formatted(asked));
 
-    assertThat(FakeRun.gate().decide(policy, List.of(store), List.of(), List.of()).open())
-        .isEqualTo(open);
+    assertThat(FakeRun.gate().decide(policy, List.of(store), List.of()).open()).isEqualTo(open);
   }
 
   /** Stores results whose cases all answer with a wrong code; with the right one if it is empty. */
@@ -297,7 +296,7 @@ class LackingWorkTest {
             FakeRun.TODAY,
             new Gate.Named(null, null, _ -> ""));
 
-    assertThatThrownBy(() -> gate.decide(policy, List.of(store), List.of(kept), List.of()))
+    assertThatThrownBy(() -> gate.decide(policy, List.of(store), List.of(kept)))
         .hasMessageContaining("must be one build");
   }
 
@@ -354,7 +353,7 @@ class LackingWorkTest {
             FakeRun.TODAY,
             new Gate.Named(null, null, _ -> ""));
 
-    assertThat(gate.decide(policy, List.of(store), List.of(), List.of()).open()).isEqualTo(open);
+    assertThat(gate.decide(policy, List.of(store), List.of()).open()).isEqualTo(open);
   }
 
   @Test

@@ -192,7 +192,7 @@ class LimitsTest {
         Files.writeString(directory.resolve("other.yaml"), "promises: [{workload: durability}]");
     Path runs = directory.resolve("runs");
     new FakeRun().latency(10).writeTo(runs);
-    assertThat(FakeRun.gate().decide(policy, List.of(runs), List.of(), List.of()).ruleResults())
+    assertThat(FakeRun.gate().decide(policy, List.of(runs), List.of()).ruleResults())
         .anyMatch(result -> !result.held() && result.message().contains("measured speed"));
   }
 
@@ -214,7 +214,7 @@ class LimitsTest {
   private List<String> unmet(String keys) throws IOException {
     Path policy = Files.writeString(directory.resolve("own.yaml"), "promises: [{" + keys + "}]");
     return FakeRun.gate()
-        .decide(policy, List.of(directory.resolve("runs")), List.of(), List.of())
+        .decide(policy, List.of(directory.resolve("runs")), List.of())
         .ruleResults()
         .stream()
         .filter(result -> !result.held())
@@ -226,6 +226,6 @@ class LimitsTest {
   private GateResult decide(Path runs, Path baseline) throws IOException {
     new FakeRun().seed(1_000).writeTo(runs);
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
-    return FakeRun.gate().decide(policy, List.of(runs), List.of(baseline), List.of());
+    return FakeRun.gate().decide(policy, List.of(runs), List.of(baseline));
   }
 }

@@ -208,7 +208,7 @@ class MessageFactsTest {
 
   private GateResult decide() {
     return new Gate(new Gate.Named(null, null, _ -> ""))
-        .decide(run.resolve("policy.yaml"), List.of(run), List.of(), List.of());
+        .decide(run.resolve("policy.yaml"), List.of(run), List.of());
   }
 
   private void copy(Path from) throws IOException {

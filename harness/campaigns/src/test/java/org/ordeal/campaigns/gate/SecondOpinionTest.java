@@ -33,7 +33,7 @@ class SecondOpinionTest {
             "guarantees: [{knossos: true, runtime: [container, process], tolerate: [unmeasured]}]");
     return new Gate(new Gate.Named(null, null, _ -> ""))
         .asking(new SecondOpinion(engine))
-        .decide(policy, List.of(RUNS.resolve(run)), List.of(), List.of());
+        .decide(policy, List.of(RUNS.resolve(run)), List.of());
   }
 
   private static Supplier<LogEngine> saying(Verdict verdict) {

@@ -38,7 +38,7 @@ class StoredRunsTest {
   void shouldCountTheOneFailOverOfARealRun(String rule, boolean open) throws IOException {
     GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
-            .decide(policy(rule), List.of(RUNS.resolve("queue")), List.of(), List.of());
+            .decide(policy(rule), List.of(RUNS.resolve("queue")), List.of());
 
     assertThat(decision.open()).as("%s", decision.ruleResults()).isEqualTo(open);
   }
@@ -58,8 +58,7 @@ class StoredRunsTest {
     Path stored = Path.of("src/test/resources/org/ordeal/campaigns/gate", run);
 
     GateResult decision =
-        new Gate(new Gate.Named(null, null, _ -> ""))
-            .decide(policy, List.of(stored), List.of(), List.of());
+        new Gate(new Gate.Named(null, null, _ -> "")).decide(policy, List.of(stored), List.of());
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.ruleResults()).anyMatch(one -> !one.held() && one.message().contains(why));
@@ -70,11 +69,8 @@ class StoredRunsTest {
     Path policy = policy("workload: durability");
     List<Path> run = List.of(new FakeRun().writeTo(scratch.resolve("store")));
 
-    assertThat(FakeRun.gate().decide(policy, run, List.of(), List.of()).open()).isTrue();
-    assertThat(
-            new Gate(new Gate.Named(null, null, _ -> ""))
-                .decide(policy, run, List.of(), List.of())
-                .open())
+    assertThat(FakeRun.gate().decide(policy, run, List.of()).open()).isTrue();
+    assertThat(new Gate(new Gate.Named(null, null, _ -> "")).decide(policy, run, List.of()).open())
         .isFalse();
   }
 
@@ -100,11 +96,7 @@ class StoredRunsTest {
 
     GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
-            .decide(
-                folder.resolve("policy.yaml"),
-                List.of(folder.resolve("runs")),
-                baseline,
-                List.of());
+            .decide(folder.resolve("policy.yaml"), List.of(folder.resolve("runs")), baseline);
 
     assertThat(decision.ruleResults())
         .anyMatch(one -> one.status() == worst && one.toString().contains(why));
@@ -133,7 +125,7 @@ class StoredRunsTest {
 
     GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
-            .decide(policy(""), List.of(scratch), List.of(), List.of());
+            .decide(policy(""), List.of(scratch), List.of());
 
     assertThat(decision.ruleResults())
         .filteredOn(one -> one.message().startsWith("A fail-over"))
@@ -163,9 +155,7 @@ class StoredRunsTest {
     }
     Gate gate = new Gate(new Gate.Named(null, null, _ -> ""));
 
-    assertThat(
-            gate.decide(policy("faults: kill"), List.of(scratch), List.of(), List.of())
-                .ruleResults())
+    assertThat(gate.decide(policy("faults: kill"), List.of(scratch), List.of()).ruleResults())
         .filteredOn(one -> one.message().startsWith("A fail-over"))
         .hasSize(missed);
   }
@@ -190,8 +180,7 @@ class StoredRunsTest {
     Files.copy(run.resolve("evidence.json"), scratch.resolve("evidence.json"));
     Gate gate = new Gate(new Gate.Named(null, null, _ -> ""));
 
-    GateResult decision =
-        gate.decide(policy("faults: kill"), List.of(scratch), List.of(), List.of());
+    GateResult decision = gate.decide(policy("faults: kill"), List.of(scratch), List.of());
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.ruleResults())
@@ -213,7 +202,7 @@ class StoredRunsTest {
 
     GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
-            .decide(policy(""), List.of(scratch), List.of(), List.of());
+            .decide(policy(""), List.of(scratch), List.of());
 
     assertThat(decision.ruleResults().stream().map(Gate.RuleResult::status).max(Status::compareTo))
         .contains(worst);

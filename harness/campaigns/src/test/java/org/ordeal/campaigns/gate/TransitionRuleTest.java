@@ -70,7 +70,6 @@ class TransitionRuleTest {
         .decide(
             Files.writeString(store.resolve("policy.yaml"), policy),
             rounds.isEmpty() ? List.of() : List.of(store),
-            List.of(),
             List.of());
   }
 

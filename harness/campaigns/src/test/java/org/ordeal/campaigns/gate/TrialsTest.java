@@ -140,10 +140,7 @@ class TrialsTest {
 
   private String unmet(String rule) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), "promises: [{" + rule + "}]");
-    return FakeRun.gate()
-        .decide(policy, List.of(directory), List.of(), List.of())
-        .ruleResults()
-        .stream()
+    return FakeRun.gate().decide(policy, List.of(directory), List.of()).ruleResults().stream()
         .filter(result -> !result.held())
         .map(RuleResult::message)
         .collect(Collectors.joining("\n"));

@@ -8,7 +8,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ordeal.campaigns.Job;
-import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultTraits.Trait;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * Output of a run: results to standard output, progress to standard error. With JSON, standard
  * output carries nothing but JSON. Safe for use by several threads.
  */
-public final class Console implements Output {
+public final class Console {
 
   /** Time in which an interrupted run must stop its nodes and judge what is known. */
   private static final long CLEAN_STOP_SECONDS = 60;
@@ -95,7 +94,7 @@ public final class Console implements Output {
     return progress;
   }
 
-  @Override
+  /** Prints a line of progress. */
   public void log(String line) {
     progress.log(line);
   }
@@ -105,7 +104,7 @@ public final class Console implements Output {
     (json ? err : out).println("seed %d, on %s".formatted(seed, system.title()));
   }
 
-  @Override
+  /** Prints a result. */
   public void result(String text) {
     out.println(text);
   }
@@ -264,7 +263,7 @@ public final class Console implements Output {
 
   /** Returns a testbed that prints to this console, and stops on Ctrl-C. */
   public Testbed testbed() {
-    return new Testbed(this, interruption);
+    return new Testbed(this::log, interruption);
   }
 
   /**

@@ -32,7 +32,7 @@ public abstract class Subcommand implements Callable<Integer> {
    * @param reason completes a sentence that begins with the option
    * @throws UsageException if the command line has one of them
    */
-  protected final void refuse(String reason, String... options) {
+  public final void refuse(String reason, String... options) {
     for (String option : options) {
       if (given(option)) {
         throw new UsageException("%s %s.".formatted(option, reason));

@@ -119,12 +119,6 @@ public final class GateCommand extends Subcommand {
   @Nullable String shard;
 
   @Option(
-      names = "--build",
-      paramLabel = "BUILD",
-      description = "A stored build to judge, by its system or the beginning of its digest.")
-  List<String> builds = List.of();
-
-  @Option(
       names = "--summary",
       paramLabel = "FILE",
       description = "Also append the summary to this Markdown file.")
@@ -149,15 +143,14 @@ public final class GateCommand extends Subcommand {
       throw new UsageException(
           "Name the build to test, as in --system dist:DIR or --system reference.");
     }
-    if ((shard != null && !run) || (system != null && !builds.isEmpty()) || (init && run)) {
-      throw new UsageException(
-          "--shard needs --run; --build excludes --system; --init excludes --run.");
+    if ((shard != null && !run) || (init && run)) {
+      throw new UsageException("--shard needs --run; --init excludes --run.");
     }
     if ((keepGoing && !run) || (init ? !only.isEmpty() : !like.files.isEmpty())) {
       throw new UsageException(
           "--keep-going needs --run; --like needs --init; --init excludes --only.");
     }
-    boolean asJob = kubernetes.asked(spec);
+    boolean asJob = kubernetes.asked();
     if (asJob && (!run || !storedBaseline().isEmpty())) {
       throw new UsageException("--kubernetes needs --run, and a system as --baseline, if any.");
     }
@@ -221,9 +214,8 @@ public final class GateCommand extends Subcommand {
   /** Lets pods make the results, and judges them here. */
   private int inPods(Gate gate, Console console, SummaryOutput output) {
     // Pods know nothing of the results that are here, so they may make any that the policy demands.
-    List<Work> all = gate.decide(policy, List.of(), List.of(), builds).lacking();
+    List<Work> all = gate.decide(policy, List.of(), List.of()).lacking();
     return kubernetes.run(
-        spec,
         console,
         new PodWork(
             Stream.of(system, baseline).filter(Objects::nonNull).toList(),
@@ -276,7 +268,7 @@ public final class GateCommand extends Subcommand {
     if ((run || results.isEmpty()) && Gate.hasResults(store.path())) {
       paths.add(store.path());
     }
-    return gate.decide(policy, paths, storedBaseline(), builds);
+    return gate.decide(policy, paths, storedBaseline());
   }
 
   private ExitCode print(GateResult decision, SummaryOutput output) {

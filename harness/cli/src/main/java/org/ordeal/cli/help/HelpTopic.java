@@ -83,10 +83,7 @@ enum HelpTopic {
                   .map(o -> new Item(o.target().toString(), o.description()));
           case SYSTEMS ->
               Systems.providers().stream()
-                  .map(
-                      p ->
-                          new Item(p.usage(), p.description())
-                              .with("Known", p.known().size() < 2 ? List.of() : p.known()));
+                  .map(p -> new Item(p.usage(), p.description()).with("Known", p.known()));
           case TOPOLOGIES ->
               Arrays.stream(Topology.values()).map(t -> new Item(t.label(), t.description()));
           case RUNTIMES -> Runtimes.all().stream().map(r -> new Item(r.name(), r.description()));

@@ -26,7 +26,6 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of {@code ordeal audit --kubernetes}, which runs the same command in a pod. */
@@ -50,29 +49,20 @@ public final class AuditJobOptions extends JobOptions {
    * @param audit runs the audit in this process
    * @return the exit code
    */
-  public int run(
-      CommandSpec command,
-      Console console,
-      AuditRequest request,
-      Function<BrokerNames, Integer> audit) {
-    refuse(command, "--during", "--fault-log");
+  public int run(Console console, AuditRequest request, Function<BrokerNames, Integer> audit) {
+    refuse("cannot be combined with --kubernetes", "--during", "--fault-log");
     PodTemplate template = template();
     try (Namespace where = open()) {
       return inPod
           ? audit.apply(new PodNames(where, selector))
-          : where.translated(() -> launch(command, console, request, where, template));
+          : where.translated(() -> launch(console, request, where, template));
     }
   }
 
-  private int launch(
-      CommandSpec command,
-      Console console,
-      AuditRequest request,
-      Namespace where,
-      PodTemplate template) {
+  private int launch(Console console, AuditRequest request, Namespace where, PodTemplate template) {
     String harness = image(template);
     Installation found = Installation.require(where, selector);
-    List<String> arguments = arguments(command, Set.of(), new HashMap<>());
+    List<String> arguments = arguments(Set.of(), new HashMap<>());
     if (request.target().nameServers().isEmpty()) {
       arguments.add("--namesrv=" + String.join(",", found.nameServers()));
     }
@@ -95,12 +85,8 @@ public final class AuditJobOptions extends JobOptions {
     Path store = request.store().toAbsolutePath().normalize();
     JobRun run =
         new JobRun(
-            where,
-            job,
-            new Uploads(Map.of(), account, _ -> store, false),
-            terminal(command, console, true));
+            where, job, new Uploads(Map.of(), account, _ -> store, false), terminal(console, true));
     console.log(where.describe());
-    found.describe().forEach(console::log);
     run.check();
     return console.interruptible(
         "The audit was interrupted.",

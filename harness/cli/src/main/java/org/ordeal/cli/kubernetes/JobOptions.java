@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.kubernetes.job.JobRun.Terminal;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of every command that can run as a Job. */
 abstract class JobOptions {
@@ -28,6 +30,11 @@ abstract class JobOptions {
   /** Options that mean something only on the user's machine. */
   private static final Set<String> LOCAL =
       Set.of("--context", "--pod-template", "--print", "--store", "--dir");
+
+  @Spec(Spec.Target.MIXEE)
+  CommandSpec command;
+
+  @Spec private CommandSpec own;
 
   @Option(
       names = "--kubernetes",
@@ -56,15 +63,9 @@ abstract class JobOptions {
    *
    * @throws UsageException where it does not, and another of these options is given
    */
-  public boolean asked(CommandSpec command) {
-    for (CommandSpec mixin : command.mixins().values()) {
-      for (OptionSpec option : mixin.options()) {
-        if (namespace == null
-            && equals(mixin.userObject())
-            && command.commandLine().getParseResult().hasMatchedOption(option.longestName())) {
-          throw new UsageException(option.longestName() + " needs --kubernetes NAMESPACE.");
-        }
-      }
+  public boolean asked() {
+    if (namespace == null) {
+      own.options().forEach(option -> refuse("needs --kubernetes NAMESPACE", option.longestName()));
     }
     return namespace != null;
   }
@@ -93,12 +94,8 @@ abstract class JobOptions {
                     "--kubernetes needs Ordeal's image, in --pod-template or the variable ORDEAL_HARNESS_IMAGE. 'ordeal dev images' builds ordeal/harness; push it to a registry that the cluster reaches."));
   }
 
-  static void refuse(CommandSpec command, String... options) {
-    for (String option : options) {
-      if (command.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw new UsageException(option + " cannot be combined with --kubernetes.");
-      }
-    }
+  void refuse(String reason, String... options) {
+    ((Subcommand) command.userObject()).refuse(reason, options);
   }
 
   /**
@@ -107,7 +104,7 @@ abstract class JobOptions {
    * @param without further options that are left out
    * @param files gets the files that options name, by their names in the pod
    */
-  List<String> arguments(CommandSpec command, Set<String> without, Map<String, Path> files) {
+  List<String> arguments(Set<String> without, Map<String, Path> files) {
     List<String> args = new ArrayList<>(List.of(command.name()));
     IdentityHashMap<ArgSpec, Iterator<String>> values = new IdentityHashMap<>();
     List<ArgSpec> all = new ArrayList<>(command.commandLine().getParseResult().matchedArgs());
@@ -143,7 +140,7 @@ abstract class JobOptions {
     return args;
   }
 
-  static Terminal terminal(CommandSpec command, Console console, boolean resultIsFinal) {
+  Terminal terminal(Console console, boolean resultIsFinal) {
     var err = command.commandLine().getErr();
     return new Terminal(
         err::println,

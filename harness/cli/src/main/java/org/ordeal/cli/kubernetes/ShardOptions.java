@@ -28,7 +28,6 @@ import org.ordeal.kubernetes.job.PodTemplate;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.FileTree;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options that spread a campaign over pods, each of which runs whole clusters. */
@@ -75,18 +74,15 @@ public final class ShardOptions extends JobOptions {
    * @return the exit code
    */
   public int run(
-      CommandSpec command,
-      Console console,
-      PodWork campaign,
-      Function<List<ShardResult>, ExitCode> conclusion) {
-    refuse(command, "--shard", "--record", "--image", "--runtime");
+      Console console, PodWork campaign, Function<List<ShardResult>, ExitCode> conclusion) {
+    refuse("cannot be combined with --kubernetes", "--shard", "--record", "--image", "--runtime");
     if (shards < 1 || shards > MAX_SHARDS) {
       throw new UsageException("--shards takes 1 to %d, not %d.".formatted(MAX_SHARDS, shards));
     }
     Map<String, Path> files = new HashMap<>();
     Stream<String> replaced = campaign.arguments().stream().map(word -> word.split("=", -1)[0]);
     List<String> arguments =
-        arguments(command, Stream.concat(OWN.stream(), replaced).collect(toSet()), files);
+        arguments(Stream.concat(OWN.stream(), replaced).collect(toSet()), files);
     arguments.addAll(campaign.arguments());
     JobPlan.Needs needs = new JobPlan.Needs("2", "3Gi", campaign.faultDisks());
     PodTemplate template = template();
@@ -105,7 +101,7 @@ public final class ShardOptions extends JobOptions {
                 where,
                 job,
                 new Uploads(files, Map.of(), folder, campaign.resumes()),
-                terminal(command, console, false));
+                terminal(console, false));
         console.log(
             "%s in %s%s"
                 .formatted(

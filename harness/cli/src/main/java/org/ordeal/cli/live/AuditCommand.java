@@ -95,7 +95,7 @@ public final class AuditCommand extends Subcommand {
     AuditRequest request =
         where.request(commandLine(), time, rate, new Breaker(during, faultLog), require);
     ClusterAddress target = request.target();
-    boolean asJob = kubernetes.asked(spec);
+    boolean asJob = kubernetes.asked();
     if (target.nameServers().isEmpty() && !asJob) {
       throw new UsageException(
           "--namesrv names the cluster to audit, such as --namesrv HOST:9876.");
@@ -106,7 +106,7 @@ public final class AuditCommand extends Subcommand {
     }
     Console console = Console.of(spec, json);
     return asJob
-        ? kubernetes.run(spec, console, request, pods -> audit(request, pods, console))
+        ? kubernetes.run(console, request, pods -> audit(request, pods, console))
         : audit(request, BrokerNames.HOSTS, console);
   }
 

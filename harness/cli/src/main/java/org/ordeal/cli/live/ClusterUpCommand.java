@@ -2,6 +2,7 @@ package org.ordeal.cli.live;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -35,7 +36,7 @@ final class ClusterUpCommand extends Subcommand {
   @Mixin ClusterDirectory place;
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     options.spec(); // report bad options here, and not in the keeper's log
     options.like.messages().forEach(err()::println);
     options.like.caveats(options.tested.system).forEach(err()::println);
@@ -60,7 +61,7 @@ final class ClusterUpCommand extends Subcommand {
         return ExitCode.PASS.number();
       }
     }
-    err().println(text(log).strip());
+    err().println(new String(Files.readAllBytes(log), StandardCharsets.UTF_8).strip());
     return keeper.exitValue();
   }
 
@@ -101,13 +102,5 @@ final class ClusterUpCommand extends Subcommand {
     Files.deleteIfExists(log); // another account may still have the old one open
     Files.createFile(
         log, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-  }
-
-  private static String text(Path log) {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      return "nothing (" + e.getMessage() + ")";
-    }
   }
 }

@@ -150,7 +150,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
                   if (each.outcome().decided()) {
                     print(shown);
                   } else if (!shown.passed()) {
-                    testbed.output().log(shown.text());
+                    testbed.log(shown.text());
                   }
                 })
             .map(waived);

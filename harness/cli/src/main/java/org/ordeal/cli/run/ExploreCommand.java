@@ -114,32 +114,28 @@ public final class ExploreCommand extends Subcommand {
       console.log(
           "From your files: %s with %s.".formatted(tested.topology, tested.flush.property()));
     }
-    if (kubernetes.asked(spec)) {
+    if (kubernetes.asked()) {
       return inPods(console, request.system());
     }
     return console.interruptible(
         "The exploration was interrupted.",
-        () -> {
-          console.interruption().runBy(Thread.currentThread());
-          try {
-            Exploration exploration =
-                new Exploration(request, store.path(), earlier == null, console.progress());
-            return ExitCode.of(
-                image == null
-                    ? explore(console, exploration)
-                    : repeat(console, exploration, image));
-          } catch (IOException | ClusterException e) {
-            throw new EnvironmentException("The exploration broke off: " + e.getMessage(), e);
-          } finally {
-            console.interruption().done(Thread.currentThread());
-          }
-        });
+        () -> console.testbed().interrupting(() -> here(console, request)));
+  }
+
+  private ExitCode here(Console console, ExplorationSpec request) throws InterruptedException {
+    try {
+      boolean records = image == null && record == null;
+      Exploration exploration = new Exploration(request, store.path(), records, console.progress());
+      return ExitCode.of(
+          image == null ? explore(console, exploration) : repeat(console, exploration, image));
+    } catch (IOException | ClusterException e) {
+      throw new EnvironmentException("The exploration broke off: " + e.getMessage(), e);
+    }
   }
 
   /** Each shard records a load of its own, with the next seed, and explores it for all the time. */
   private int inPods(Console console, String system) {
     return kubernetes.run(
-        spec,
         console,
         new PodWork(
             List.of(system),

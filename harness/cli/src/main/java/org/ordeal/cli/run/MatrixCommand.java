@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
@@ -20,6 +19,7 @@ import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.SummaryOutput;
 import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
+import org.ordeal.cli.options.BuildOptions;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
@@ -67,12 +67,7 @@ public final class MatrixCommand extends Subcommand {
       description = "See 'ordeal help workloads'. Default: ${DEFAULT-VALUE}.")
   private String workload;
 
-  @Option(
-      names = "--system",
-      paramLabel = "SYSTEM",
-      defaultValue = "reference",
-      description = "System under test. Default: ${DEFAULT-VALUE}.")
-  private String system;
+  @Mixin private BuildOptions build;
 
   @Option(
       names = "--topology",
@@ -122,20 +117,6 @@ public final class MatrixCommand extends Subcommand {
   @Mixin private TrialOptions trial;
   @Mixin private LikeOption like;
 
-  @Option(
-      names = "--hardened",
-      description =
-          "Acknowledge a message only when two brokers have it; see 'ordeal help run'. Default: the system's"
-              + " own defaults.")
-  private boolean hardened;
-
-  @Option(
-      names = "--property",
-      paramLabel = "NAME=VALUE",
-      description =
-          "A property of brokers, NameServers or controllers; may be given several times.")
-  private Map<String, String> properties = Map.of();
-
   @Mixin private StoreOption store;
 
   @Option(
@@ -171,7 +152,7 @@ public final class MatrixCommand extends Subcommand {
   }
 
   private int execute(Path directory, Console console, SummaryOutput output) {
-    boolean asJob = kubernetes.asked(spec);
+    boolean asJob = kubernetes.asked();
     if (!merge.isEmpty()) {
       return print(merged(), output).number();
     }
@@ -181,11 +162,11 @@ public final class MatrixCommand extends Subcommand {
     Shard share = Shard.parse(shard);
     RunSpec usual = RunSpec.of(workload).withSeed(firstSeed);
     Servers cluster =
-        like.files.isEmpty() ? usual.cluster().withProperties(properties) : adopt(console);
-    console.seed(firstSeed, Systems.traits(system));
+        like.files.isEmpty() ? usual.cluster().withProperties(build.single) : adopt(console);
+    console.seed(firstSeed, Systems.traits(build.system));
     RunSpec common =
         usual
-            .withSystem(system)
+            .withSystem(build.system)
             .withCluster(cluster.withRuntime(trial.runtime))
             .withTime(time)
             .withRate(trial.rate)
@@ -193,17 +174,17 @@ public final class MatrixCommand extends Subcommand {
             .withWarmUp(trial.warmUp)
             .withRecovery(trial.recovery);
     if (kubernetes.prints()) { // It writes no file, and so no policy.
-      return kubernetes.run(spec, console, podWork(directory), _ -> ExitCode.INCONCLUSIVE);
+      return kubernetes.run(console, podWork(directory), _ -> ExitCode.INCONCLUSIVE);
     }
     Testbed testbed = output.testbed();
     Policy policy =
-        new MatrixSpecs(common, hardened, !like.files.isEmpty())
+        new MatrixSpecs(common, build.hardened, !like.files.isEmpty())
             .write(
                 directory,
                 cells(),
                 seeds,
-                () -> Systems.outline(system).orElseGet(() -> testbed.system(common)));
-    Gate gate = new Gate(new Gate.Named(system, null, _ -> testbed.system(common).digest()));
+                () -> Systems.outline(build.system).orElseGet(() -> testbed.system(common)));
+    Gate gate = new Gate(new Gate.Named(build.system, null, _ -> testbed.system(common).digest()));
     Supplier<GateResult> measured = () -> gate.measure(policy, List.of(directory));
     if (asJob) {
       return inPods(directory, console, output, measured);
@@ -246,14 +227,13 @@ public final class MatrixCommand extends Subcommand {
         cells().stream()
             .anyMatch(cell -> Testbed.needsFaultDisks(FaultRequest.parse(cell.faultArgs())));
     List<String> arguments = List.of(kubernetes.share(), "--dir=" + PodMain.RESULTS);
-    return new PodWork(List.of(system), disks, directory.resolve("shards"), true, arguments);
+    return new PodWork(List.of(build.system), disks, directory.resolve("shards"), true, arguments);
   }
 
   private int inPods(
       Path directory, Console console, SummaryOutput output, Supplier<GateResult> measured) {
     // Only runs of this build count, so the share of a failed pod shows as not run.
     return kubernetes.run(
-        spec,
         console,
         podWork(directory),
         shards ->
@@ -284,12 +264,12 @@ public final class MatrixCommand extends Subcommand {
   /** Returns the cluster of {@code --like}, and makes it the only row. */
   private Servers adopt(Console console) {
     SystemOptions tested = new SystemOptions();
-    tested.system = system;
-    tested.single = properties;
+    tested.system = build.system;
+    tested.single = build.single;
     Servers adopted = like.adopt(tested, new SizeOptions(), workload);
-    system = tested.system;
+    build.system = tested.system;
     like.messages().forEach(console::log);
-    like.caveats(system).forEach(console::log);
+    like.caveats(build.system).forEach(console::log);
     topologies = List.of(tested.topology);
     flushes = List.of(tested.flush);
     return adopted;

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.campaigns.AcceptedDifferences;
 import org.ordeal.campaigns.ConformanceSession;
-import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cluster.wire.WireCommand;
@@ -190,16 +189,7 @@ class WrongBrokerTest {
   @Test
   void shouldKeepTheFirstDifferenceAfterAnInterruptAndNotPass() throws Exception {
     Interruption interruption = new Interruption();
-    Testbed testbed =
-        new Testbed(
-            new Output() {
-              @Override
-              public void log(String line) {}
-
-              @Override
-              public void result(String text) {}
-            },
-            interruption);
+    Testbed testbed = new Testbed(_ -> {}, interruption);
     var address = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     var session =
         new ConformanceSession(testbed, "", Map.of(), () -> Targets.discover("", address, null));

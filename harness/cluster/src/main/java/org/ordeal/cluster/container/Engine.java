@@ -98,7 +98,7 @@ record Engine(DockerClient client, String owner) {
     container.withImagePullPolicy(image -> false);
     container.withCreateContainerCmdModifier(create -> create.withName(name));
     container.setExposedPorts(List.of());
-    container.setWaitStrategy(NoWait.NOT_AT_ALL);
+    container.setWaitStrategy(new NoWait());
   }
 
   /**

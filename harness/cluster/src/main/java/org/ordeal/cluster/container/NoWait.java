@@ -1,20 +1,12 @@
 package org.ordeal.cluster.container;
 
-import java.time.Duration;
-import org.testcontainers.containers.wait.strategy.WaitStrategy;
-import org.testcontainers.containers.wait.strategy.WaitStrategyTarget;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 
 /** A wait strategy that returns at once: the cluster waits for all its nodes together. */
-enum NoWait implements WaitStrategy {
-  NOT_AT_ALL;
+final class NoWait extends AbstractWaitStrategy {
 
   @Override
-  public void waitUntilReady(WaitStrategyTarget target) {
+  protected void waitUntilReady() {
     // The cluster waits instead.
-  }
-
-  @Override
-  public WaitStrategy withStartupTimeout(Duration timeout) {
-    return this;
   }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
       progress.accept(removal.message());
       Path store = removal.mount().mountPoint();
       if (removal.unmounted() && isOurs(removal.mount())) {
-        deleteCopies(store).ifPresent(progress);
+        deleteCopies(store);
       }
     }
   }
@@ -68,26 +67,10 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
   }
 
   /** Deletes files without a name and snapshots of a disk that is not mounted. */
-  private static Optional<String> deleteCopies(Path store) {
-    List<Path> deleted = new ArrayList<>();
+  private static void deleteCopies(Path store) {
     for (String what : List.of("orphans", "snapshots")) {
-      Path copies = store.resolveSibling("." + BACKING + "." + what);
-      if (Files.isDirectory(copies, LinkOption.NOFOLLOW_LINKS)) {
-        try {
-          FileTree.delete(copies);
-          deleted.add(copies);
-        } catch (IOException e) {
-          return Optional.of(
-              "The files that a killed disk daemon left in %s could not be deleted: %s."
-                  .formatted(copies, e));
-        }
-      }
+      FileTree.discard(store.resolveSibling("." + BACKING + "." + what));
     }
-    return deleted.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "Deleted the working files of that daemon: %s."
-                .formatted(String.join(", ", deleted.stream().map(Path::toString).toList())));
   }
 
   /**
@@ -168,7 +151,7 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
       if (Files.isDirectory(backing) && Files.deleteIfExists(store)) {
         Files.move(backing, store);
         // There are some only if the daemon was killed.
-        Optional<String> ignored = deleteCopies(store);
+        deleteCopies(store);
       }
     } catch (IOException e) {
       // Still mounted, or not empty: then the durable files stay where they are.

@@ -1,6 +1,5 @@
 package org.ordeal.cluster.runtime;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,6 +29,8 @@ public final class Doctor {
     OK,
     /** Not available, so that some feature cannot run. */
     MISSING,
+    /** Not available, so that nothing can run. */
+    FATAL,
     /** Available, but barely sufficient. */
     TIGHT
   }
@@ -39,20 +40,18 @@ public final class Doctor {
    *
    * @param subject the prerequisite
    * @param state how it is
-   * @param hinders whether nothing at all can be run without it
    * @param message what was seen, and what to do where something is missing
    */
-  public record Diagnosis(
-      String subject, Health state, boolean hinders, @JsonProperty("sentence") String message) {
+  public record Diagnosis(String subject, Health state, String message) {
 
     /** Returns the result for something that is in order. */
     public static Diagnosis ok(String subject, String message) {
-      return new Diagnosis(subject, Health.OK, false, message);
+      return new Diagnosis(subject, Health.OK, message);
     }
 
     /** Returns the result for something that is missing, but that only some runs need. */
     public static Diagnosis missing(String subject, String message) {
-      return new Diagnosis(subject, Health.MISSING, false, message);
+      return new Diagnosis(subject, Health.MISSING, message);
     }
   }
 
@@ -81,8 +80,7 @@ public final class Doctor {
     Optional<String> missing = Runtimes.named("process").missing();
     return new Diagnosis(
         "process runtime",
-        missing.isEmpty() ? Health.OK : Health.MISSING,
-        missing.isPresent(),
+        missing.isEmpty() ? Health.OK : Health.FATAL,
         missing.orElse(
             "%s %s, %d processors."
                 .formatted(
@@ -98,8 +96,7 @@ public final class Doctor {
     } catch (IOException e) {
       return new Diagnosis(
           "loopback",
-          Health.MISSING,
-          true,
+          Health.FATAL,
           "127.200.0.9 cannot be listened on (%s); the process runtime needs all of 127.0.0.0/8."
               .formatted(e.getMessage()));
     }
@@ -108,13 +105,12 @@ public final class Doctor {
   private static Diagnosis memory() {
     long available = Machine.availableMebibytes().orElse(-1L);
     if (available < 0) {
-      return new Diagnosis("memory", Health.TIGHT, false, "/proc/meminfo cannot be read.");
+      return new Diagnosis("memory", Health.TIGHT, "/proc/meminfo cannot be read.");
     }
     boolean enough = available >= COMFORTABLE_MEBIBYTES;
     return new Diagnosis(
         "memory",
         enough ? Health.OK : Health.TIGHT,
-        false,
         "%,d MiB available; a cluster of 3 brokers, 3 NameServers and 2 clients takes about %,d MiB."
             .formatted(available, COMFORTABLE_MEBIBYTES));
   }
@@ -126,8 +122,7 @@ public final class Doctor {
     } catch (IOException e) {
       return new Diagnosis(
           "cache",
-          Health.MISSING,
-          true,
+          Health.FATAL,
           "%s cannot be written (%s). Set XDG_CACHE_HOME to a folder that you can write to."
               .formatted(directory, e));
     }
@@ -138,7 +133,6 @@ public final class Doctor {
     return new Diagnosis(
         program,
         there ? Health.OK : Health.TIGHT,
-        false,
         there
             ? "With it, " + use + "."
             : "Not installed (package util-linux); with it, "

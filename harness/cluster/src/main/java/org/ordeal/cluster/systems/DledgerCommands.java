@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.wire.WireCommand;
@@ -25,7 +24,6 @@ import org.ordeal.faults.PlannedNode;
 record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> addresses)
     implements GroupCommands {
 
-  private static final int METADATA = 50_000;
   private static final int VOTE = 51_001;
   private static final int LEADERSHIP_TRANSFER = 51_005;
   private static final int SUCCESS = 200;
@@ -43,16 +41,6 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
             .put("term", known.path("term").asLong())
             .put("transferId", spec.raftId(leader))
             .put("transfereeId", spec.raftId(successor)));
-  }
-
-  @Override
-  public Map<String, String> members(PlannedNode leader) throws FaultException {
-    Map<String, String> members = new TreeMap<>();
-    call(leader, METADATA, request(leader))
-        .path("peers")
-        .properties()
-        .forEach(peer -> members.put(peer.getKey(), peer.getValue().asText()));
-    return members;
   }
 
   private ObjectNode request(PlannedNode to) {

@@ -91,16 +91,7 @@ public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements 
     // A route names the addresses that the client dialled; in containers their ports differ.
     settings.put("useEndpointPortFromRequest", true);
     settings.put(
-        "namesrvAddr",
-        String.join(
-            ";",
-            spec.members(NodeKind.NAMESERVER).stream()
-                .map(
-                    server ->
-                        server.name()
-                            + ":"
-                            + addresses.seen(node, server, ports(spec, server).getFirst()))
-                .toList()));
+        "namesrvAddr", String.join(";", addresses.dialled(this, spec, node, NodeKind.NAMESERVER)));
 
     Path home = addresses.directory(node);
     settings.put("tlsTestModeEnable", security.tls().isEmpty());

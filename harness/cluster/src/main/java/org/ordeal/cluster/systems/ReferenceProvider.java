@@ -35,11 +35,6 @@ public final class ReferenceProvider implements SystemProvider {
   }
 
   @Override
-  public List<String> known() {
-    return List.of("reference");
-  }
-
-  @Override
   public Optional<SystemUnderTest> outline(String argument) {
     return Optional.of(new ReferenceSystem(scheme(), "", List.of(), Path.of("")));
   }

@@ -151,14 +151,6 @@ public final class RocketmqProvider implements SystemProvider {
     }
   }
 
-  /** Returns the first listed release after a version, or else the newest. */
-  String next(String version) {
-    return known().stream()
-        .filter(name -> name.compareTo(nameOf(version)) > 0)
-        .findFirst()
-        .orElse(nameOf(NEWEST));
-  }
-
   private RuntimeException unresolved(
       MavenCentral central, String version, DependencyResolutionException cause) {
     List<String> published;
@@ -167,22 +159,10 @@ public final class RocketmqProvider implements SystemProvider {
     } catch (VersionRangeResolutionException e) {
       published = List.of();
     }
-    if (published.isEmpty()) {
-      if (known().contains(scheme() + ":" + version)) {
-        return new EnvironmentException(
-            "Apache RocketMQ %s is not in the local Maven repository and could not be fetched: %s"
-                .formatted(version, cause.getMessage()),
-            cause);
-      }
-      return new UsageException(
-          "Apache RocketMQ '%s' is not known, and Maven Central could not be asked. Known: %s."
-              .formatted(version, String.join(", ", known())),
-          cause);
-    }
-    if (published.contains(version)) {
+    if (published.isEmpty() || published.contains(version)) {
       return new EnvironmentException(
-          "Apache RocketMQ %s exists, but its jars could not be fetched. Name your own with --system image:apache/rocketmq:%1$s or dist:DIR, or test the next release with --system %s. %s"
-              .formatted(version, next(version), cause.getMessage()),
+          "The jars of Apache RocketMQ %s could not be fetched. Name your own with --system image:apache/rocketmq:%1$s or dist:DIR, or test one of %s. %s"
+              .formatted(version, String.join(", ", known()), cause.getMessage()),
           cause);
     }
     return new UsageException(

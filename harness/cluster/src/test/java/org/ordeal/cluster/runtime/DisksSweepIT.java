@@ -77,11 +77,7 @@ class DisksSweepIT {
     assertThat(store.resolveSibling(".disk.orphans")).doesNotExist();
     assertThat(store.resolveSibling(".disk.snapshots")).doesNotExist();
     assertThat(said)
-        .anyMatch(line -> line.startsWith("Unmounted") && line.contains(store.toString()))
-        .anyMatch(
-            line ->
-                line.startsWith("Deleted")
-                    && line.contains(store.resolveSibling(".disk.snapshots").toString()));
+        .anyMatch(line -> line.startsWith("Unmounted") && line.contains(store.toString()));
   }
 
   @Test

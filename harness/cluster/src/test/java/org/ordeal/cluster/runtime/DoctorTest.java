@@ -11,7 +11,6 @@ class DoctorTest {
     var missing = Doctor.clockLibrary(false);
 
     assertThat(missing.state()).isEqualTo(Doctor.Health.MISSING);
-    assertThat(missing.hinders()).isFalse();
     assertThat(missing.message()).contains("leaves clock faults out", "C compiler");
     assertThat(Doctor.clockLibrary(true).state()).isEqualTo(Doctor.Health.OK);
   }

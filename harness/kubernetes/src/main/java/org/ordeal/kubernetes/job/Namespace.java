@@ -85,18 +85,14 @@ public record Namespace(KubernetesClient client) implements AutoCloseable {
     try {
       return work.get();
     } catch (KubernetesClientException failed) {
-      throw failure(failed);
+      throw new EnvironmentException(
+          failed.getStatus() != null
+              ? "Kubernetes refuses, in %s: %s"
+                  .formatted(describe(), failed.getStatus().getMessage())
+              : "Kubernetes does not answer for %s: %s. Check KUBECONFIG and --context."
+                  .formatted(describe(), ExceptionUtils.getRootCause(failed)),
+          failed);
     }
-  }
-
-  EnvironmentException failure(KubernetesClientException failed) {
-
-    return new EnvironmentException(
-        failed.getStatus() != null
-            ? "Kubernetes refuses, in %s: %s".formatted(describe(), failed.getStatus().getMessage())
-            : "Kubernetes does not answer for %s: %s. Check KUBECONFIG and --context."
-                .formatted(describe(), ExceptionUtils.getRootCause(failed)),
-        failed);
   }
 
   /** Returns a template of this package, each {@code {{name}}} replaced by a value as JSON. */

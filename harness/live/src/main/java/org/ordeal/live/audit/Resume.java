@@ -138,7 +138,8 @@ public final class Resume {
                   () -> sendsAnd(after),
                   Phases.of(List.of(), start),
                   start,
-                  ledger.startMillis()),
+                  ledger.startMillis(),
+                  host -> host),
               RunEvidence.of(List.of(), inconclusive));
     } catch (IOException | UncheckedIOException ours) {
       throw new EnvironmentException(

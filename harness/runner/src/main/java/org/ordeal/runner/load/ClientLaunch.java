@@ -11,8 +11,6 @@ import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.ClusterSpec.JvmProfile;
 import org.ordeal.cluster.NodeProgram;
-import org.ordeal.cluster.Port;
-import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.RocketmqProvider;
@@ -64,18 +62,17 @@ public record ClientLaunch(
 
   /** Returns the program, after it has fetched the gRPC client if the cluster has proxies. */
   public static ClientLaunch of(
-      SystemUnderTest system, ClusterSpec spec, long originNanos, Consumer<String> progress) {
+      SystemUnderTest system,
+      ClusterSpec spec,
+      long originNanos,
+      List<String> instances,
+      Consumer<String> progress) {
     return new ClientLaunch(
         system,
         spec,
         originNanos,
         spec.proxies() == 0 ? List.of() : List.of(RocketmqProvider.grpcClient(progress)),
-        List.of());
-  }
-
-  /** Returns the same program for all client nodes but these. */
-  public ClientLaunch except(List<String> nodes) {
-    return new ClientLaunch(system, spec, originNanos, libraries, nodes);
+        instances);
   }
 
   @Override
@@ -85,9 +82,8 @@ public record ClientLaunch(
 
   @Override
   public NodeProgram program(PlannedNode client, Addresses addresses) {
-    List<String> nameServers = dialled(client, NodeKind.NAMESERVER, Protocol.REMOTING, addresses);
-    List<String> proxies =
-        new ArrayList<>(dialled(client, NodeKind.PROXY, Protocol.GRPC, addresses));
+    List<String> nameServers = addresses.dialled(system, spec, client, NodeKind.NAMESERVER);
+    List<String> proxies = new ArrayList<>(addresses.dialled(system, spec, client, NodeKind.PROXY));
     // A gRPC client takes the first that answers.
     Collections.rotate(proxies, -NodeKind.CLIENT.number(client.name()));
     List<Path> classPath = new ArrayList<>(NodeProgram.ownClassPath());
@@ -127,23 +123,5 @@ public record ClientLaunch(
       flags.add("-XX:TieredStopAtLevel=1");
     }
     return flags;
-  }
-
-  private List<String> dialled(
-      PlannedNode client, NodeKind kind, Protocol protocol, Addresses addresses) {
-    return spec.members(kind).stream()
-        .map(server -> server.name() + ":" + addresses.seen(client, server, port(server, protocol)))
-        .toList();
-  }
-
-  private Port port(PlannedNode server, Protocol protocol) {
-    return system.ports(spec, server).stream()
-        .filter(port -> port.protocol() == protocol)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "%s says of no port of %s that clients dial it."
-                        .formatted(system.name(), server.name())));
   }
 }

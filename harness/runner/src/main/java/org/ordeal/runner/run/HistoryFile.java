@@ -43,16 +43,6 @@ public record HistoryFile(
     long startMillis,
     UnaryOperator<String> names) {
 
-  /** Makes the history of a cluster whose hosts are named as its nodes are. */
-  public HistoryFile(
-      List<Path> clients,
-      Iterable<Operation> events,
-      Phases phases,
-      long loadEndNanos,
-      long startMillis) {
-    this(clients, events, phases, loadEndNanos, startMillis, UnaryOperator.identity());
-  }
-
   /**
    * Writes the files, and returns how the cluster took the load before the first fault.
    *

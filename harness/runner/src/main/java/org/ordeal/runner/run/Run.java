@@ -252,8 +252,8 @@ public final class Run {
     return new ClusterRuntime.Launch(
         context.system(),
         plan.spec(),
-        ClientLaunch.of(context.system(), plan.spec(), clock.originNanos(), progress::log)
-            .except(plan.instances()),
+        ClientLaunch.of(
+            context.system(), plan.spec(), clock.originNanos(), plan.instances(), progress::log),
         run.path(),
         clock.originNanos(),
         new Provisions(

@@ -323,7 +323,7 @@ final class RunFacts {
   HistoryFile history(long startMillis) {
     List<Operation> events = journal == null ? List.of() : journal.operations();
     return new HistoryFile(
-        clients, events, Phases.of(faults(), endNanos), loadEndNanos, startMillis);
+        clients, events, Phases.of(faults(), endNanos), loadEndNanos, startMillis, host -> host);
   }
 
   /** Returns what is known beside the history, once the nodes have ended. */

@@ -130,7 +130,8 @@ class LatencyLogTest {
                 List.of(new LoadCarried().at(0, 2_000 * MILLI)),
                 new Phases(faultMillis * MILLI, Long.MAX_VALUE),
                 Long.MAX_VALUE,
-                0)
+                0,
+                host -> host)
             .write(run, steady);
     return run;
   }

@@ -311,7 +311,7 @@ class PreconditionsTest {
         new ClusterRuntime.Launch(
             world.system(),
             plan.spec(),
-            ClientLaunch.of(world.system(), plan.spec(), 0, _ -> {}),
+            ClientLaunch.of(world.system(), plan.spec(), 0, List.of(), _ -> {}),
             directory,
             0,
             new Provisions(plan.needs().disks(), false, null),

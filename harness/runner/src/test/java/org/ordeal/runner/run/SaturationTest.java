@@ -38,7 +38,7 @@ class SaturationTest {
         process.info("n0", "lost" + i, "timeout");
       }
     }
-    return new HistoryFile(List.of(client), List.of(), phases, Long.MAX_VALUE, 0)
+    return new HistoryFile(List.of(client), List.of(), phases, Long.MAX_VALUE, 0, host -> host)
         .write(RunDirectory.create(directory.resolve("store"), "durability"), false);
   }
 
