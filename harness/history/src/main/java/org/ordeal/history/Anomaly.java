@@ -46,6 +46,11 @@ public record Anomaly(
     return new Anomaly(kind, key, summary, operations, details, why);
   }
 
+  /** Returns the summary of the first of some anomalies, and their number. */
+  public static String summarize(List<Anomaly> alike) {
+    return alike.get(0).summary + (alike.size() > 1 ? " (1 of " + alike.size() + ")" : "");
+  }
+
   /** Returns the time of its last witness; {@link Long#MAX_VALUE} if it has none. */
   public long shownNanos() {
     return operations.stream().mapToLong(Operation::time).max().orElse(Long.MAX_VALUE);

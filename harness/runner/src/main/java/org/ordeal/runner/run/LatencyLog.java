@@ -15,6 +15,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.LatencyTag;
 import org.ordeal.history.format.LatencyTag.Phase;
+import org.ordeal.verdict.program.WireHistory;
 
 /**
  * Writes {@code latency.hlog}: an HdrHistogram log with one histogram a second and tag, values in
@@ -57,7 +58,8 @@ final class LatencyLog implements AutoCloseable {
    */
   void record(TimedAttempt attempt, OperationType outcome, long completedNanos) {
     add(attempt, outcome, completedNanos);
-    if (!LogOperations.writes(attempt.invocation.f())) {
+    String f = attempt.invocation.f();
+    if (!LogOperations.writes(f) && !f.equals(WireHistory.SEND)) {
       add(attempt, null, completedNanos);
       return;
     }

@@ -266,6 +266,13 @@ class WorkVerdictTest {
   }
 
   @Test
+  void shouldNotWarnOfASendThatAKillCutOff() {
+    wire.stored.remove(wire.send(ResponseCode.SYSTEM_ERROR, wire.store("a")));
+    kill();
+    assertThat(wire.expect(PASS).warnings()).isEmpty();
+  }
+
+  @Test
   void shouldWaitForAnOutbox() {
     accept("a");
     wire.settled = false;
@@ -400,7 +407,8 @@ class WorkVerdictTest {
     assertThat(results.inconclusive()).isEmpty();
     assertThat(ReportWriter.write(root))
         .content()
-        .contains("its client library", "<code>&lt;oops&gt; swallowed")
+        .contains(
+            "its client library", "<b>orders -&gt; group shop:", "<code>&lt;oops&gt; swallowed")
         .doesNotContain("broker's developers");
   }
 

@@ -97,8 +97,7 @@ public final class Causes {
     Anomaly first = alike.getFirst().explainedBy(null);
     var starts = faults.stream().filter(FaultRecord::acted).map(FaultRecord::startNanos).toList();
     var evidence = new FailureEvidence(starts, List.of(), first, List.of(), null);
-    String message =
-        "%s (%s: %d in all.)".formatted(first.summary(), first.kind().id(), alike.size());
+    String message = Anomaly.summarize(alike);
     var counts = Map.of(first.kind(), (long) alike.size());
     return new Failure(message, counts, List.of(), null, null, null, null, evidence);
   }

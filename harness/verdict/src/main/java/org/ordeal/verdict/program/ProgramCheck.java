@@ -5,12 +5,13 @@ import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toMap;
 import static org.ordeal.history.AnomalyKind.CONFLICTING_MEMBERS;
 import static org.ordeal.history.AnomalyKind.DROPPED;
+import static org.ordeal.verdict.program.WireEvent.SendMode.TRANSACTION;
 import static org.ordeal.verdict.program.WireMessages.SECOND;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,6 +41,7 @@ import org.ordeal.verdict.program.ProgramResult.MessageFlow;
 import org.ordeal.verdict.program.WireEvent.CheckRan;
 import org.ordeal.verdict.program.WireEvent.ClientSeen;
 import org.ordeal.verdict.program.WireEvent.DemandsMade;
+import org.ordeal.verdict.program.WireEvent.InstanceEnded;
 import org.ordeal.verdict.program.WireEvent.SameNameServer;
 import org.ordeal.verdict.program.WireEvent.SendMode;
 import org.ordeal.verdict.program.WireEvent.TrafficUnread;
@@ -94,7 +96,7 @@ public final class ProgramCheck {
 
   private final Map<ProgramMessage, WireCopy> storedBefore;
   private final List<Anomaly> found = new ArrayList<>();
-  private final Map<AnomalyKind, Integer> stories = new HashMap<>();
+  private final Map<String, Integer> stories = new HashMap<>();
   private final Set<String> gaps = new LinkedHashSet<>();
 
   /** False if traffic went unseen, so that nothing is missing for certain. */
@@ -203,11 +205,12 @@ public final class ProgramCheck {
       warnings.add("The program knows one NameServer only: give it all of NAMESRV_ADDR.");
     }
     new WorkRules(this, messages).check();
-    Map<List<?>, String> mistakes = new LinkedHashMap<>();
-    found.stream()
-        .filter(one -> one.kind().isOfProgram())
-        .forEach(one -> mistakes.putIfAbsent(Arrays.asList(one.kind(), one.key()), one.summary()));
-    List<String> examples = List.copyOf(mistakes.values());
+    var alike = found.stream().collect(groupingBy(one -> one.kind().id() + one.key()));
+    // Few examples are stored: let each topic have one.
+    var first = alike.values().stream().map(List::getFirst).toList();
+    found.sort(Comparator.comparing(one -> !first.contains(one)));
+    var own = alike.values().stream().filter(same -> same.getFirst().kind().isOfProgram());
+    List<String> examples = own.map(Anomaly::summarize).sorted().toList();
     return new ProgramResult(flows, examples, warnings, List.copyOf(gaps), covered, missing, lasts);
   }
 
@@ -256,7 +259,7 @@ public final class ProgramCheck {
 
   /** Only the examples that are stored get a story: each costs a search of the output. */
   void report(Anomaly one, @Nullable String key) {
-    boolean told = stories.merge(one.kind(), 1, Integer::sum) <= CheckResult.KEPT;
+    boolean told = stories.merge(one.kind().id() + one.key(), 1, Integer::sum) <= CheckResult.KEPT;
     var story = told && key != null ? WireHistory.story(messages, key) : one.operations();
     if (complete) {
       Anomaly whole = new Anomaly(one.kind(), one.key(), one.summary(), story, one.details());
@@ -320,7 +323,10 @@ public final class ProgramCheck {
 
   private void warnOfSends(String topic, List<ProgramMessage> sent) {
     var own = sent.stream().filter(one -> isInRound(one.send.nanos() + EXPOSED_NANOS));
-    var failed = own.filter(one -> !one.acknowledged());
+    // A failed half message begins no transaction, and a killed sender can repeat nothing.
+    var ends = new TreeSet<>(recent(InstanceEnded.class).map(WireEvent::nanos).toList());
+    var alive = own.filter(m -> ends.subSet(m.send.nanos(), m.send.nanos() + SECOND).isEmpty());
+    var failed = alive.filter(one -> !one.acknowledged() && one.send.mode() != TRANSACTION);
     for (var same : failed.collect(groupingBy(ProgramCheck::risk)).entrySet()) {
       long absent = same.getValue().stream().filter(one -> !stored.containsKey(one)).count();
       String some = "%d of the sends (%d not stored) ".formatted(same.getValue().size(), absent);
@@ -339,10 +345,11 @@ public final class ProgramCheck {
 
   /** A message that a broker still holds back may be lost, and no later round may come to tell. */
   void requireClosed(String topic, String reader, Stream<ProgramMessage> unfinished) {
+    Predicate<ProgramMessage> promised = m -> m.accepted != null && mustEnd(m.accepted.nanos());
     List<ProgramMessage> open =
         unfinished
             .filter(one -> one.acknowledged() && !one.withdrawn)
-            .filter(one -> mustEnd(one.answeredNanos()) || mustEnd(one.acceptedNanos()))
+            .filter(promised.or(one -> mustEnd(one.answeredNanos())))
             .filter(one -> one.dueFor(reader) > reading.cutoffNanos())
             .toList();
     reported.addAll(open);

@@ -83,12 +83,12 @@ final class ReaderRules {
       gap("finished no message that was sent after the fault. Its filter is " + filters() + ".");
     }
     Predicate<WireDelivery> isNew = one -> one.fetch.nanos() > round.previous.endNanos();
-    var recent = sent.stream().filter(one -> one.to(name).stream().anyMatch(isNew)).toList();
-    long dead = recent.stream().filter(one -> one.isDead(name)).count();
+    var recent = sent.stream().filter(one -> one.to(name).stream().anyMatch(isNew));
+    long dead = sent.stream().filter(m -> m.isDead(name) && round.isInRound(m.dueNanos)).count();
     if (dead > 0) {
       round.warnings.add("%s left %s.".formatted(name, Plurals.counted(dead, "dead letter")));
     }
-    long repeated = recent.stream().filter(one -> one.isRepeated(name)).count();
+    long repeated = recent.filter(one -> one.isRepeated(name)).count();
     round.cover(Covered.REDELIVERY, repeated > 0);
     List<String> lines = new ArrayList<>(topic.lines());
     String verb = round.messages.opened.endToEnd() ? "processed" : "committed";

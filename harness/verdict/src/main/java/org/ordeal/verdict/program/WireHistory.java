@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +37,9 @@ import org.ordeal.verdict.program.WireMessages.WireDelivery;
 public final class WireHistory {
   /** Begins the names of a program's operations in the history of a run. */
   private static final String PREFIX = "program-";
+
+  /** A send to a topic, from its first attempt on. */
+  public static final String SEND = PREFIX + "send";
 
   /**
    * Age up to which a fault is assumed to take a message: a broker's longest flush interval and the
@@ -96,8 +100,8 @@ public final class WireHistory {
   private void life(ProgramMessage message) {
     String value = message.value;
     String server = message.send.source().server();
-    long sent = message.send.nanos();
-    add(PREFIX + "send", message.queue(), value, server, sent, message.answeredNanos());
+    long sent = Math.min(message.send.nanos(), message.failedNanos - ProgramCheck.EXPOSED_NANOS);
+    add(SEND, message.wire.topic(), value, server, sent, message.answeredNanos());
     if (!message.acknowledged()) {
       lines.add(lines.removeLast().withType(OperationType.INFO));
     }
@@ -114,10 +118,10 @@ public final class WireHistory {
 
   /** Adds a message to a ledger, if an answer or a delivery has shown that it was stored. */
   void send(ProgramMessage message) {
-    var first = message.allDeliveries().findFirst().filter(_ -> message.answer == null);
-    long answered = message.answer == null ? NEVER : message.answeredNanos();
-    long shown = first.map(one -> one.fetch.nanos()).orElse(answered);
-    String queue = first.map(one -> one.copy.queue()).orElse(message.queue());
+    var answer = Optional.ofNullable(message.answer);
+    var first = message.allDeliveries().findFirst();
+    long shown = answer.map(a -> a.nanos()).orElse(first.map(d -> d.fetch.nanos()).orElse(NEVER));
+    String queue = answer.map(a -> a.queue()).orElse(first.map(d -> d.copy.queue()).orElse(""));
     String server = message.send.source().server();
     if (shown != NEVER) {
       add(LogOperations.SEND, queue, message.value, server, message.send.nanos(), shown);

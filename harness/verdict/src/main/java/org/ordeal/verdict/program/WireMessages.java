@@ -90,21 +90,13 @@ final class WireMessages {
     }
 
     boolean wasAt(String queue, long at) {
-      return (offset == at && queue().equals(queue))
+      return (offset == at && answer != null && answer.queue().equals(queue))
           || allDeliveries()
               .anyMatch(one -> one.copy.offset() == at && one.copy.queue().equals(queue));
     }
 
-    long acceptedNanos() {
-      return accepted == null ? NEVER : accepted.nanos();
-    }
-
     String producer() {
       return send.source().producerOf(wire.topic());
-    }
-
-    String queue() {
-      return answer == null ? wire.topic() : answer.queue();
     }
 
     /** Returns the least time from the answer to the line by which its own sender accepted it. */

@@ -146,7 +146,7 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     }
     long since = started;
     var same = messages.all.stream().filter(other -> other.producer().equals(one.producer()));
-    var later = same.filter(other -> other.accepted != null && other.acceptedNanos() > since);
+    var later = same.filter(other -> other.accepted != null && other.accepted.nanos() > since);
     boolean backlog = later.noneMatch(other -> other.send.nanos() < sent - EXPOSED_NANOS);
     return !half && (one.failedNanos != NEVER || backlog);
   }
