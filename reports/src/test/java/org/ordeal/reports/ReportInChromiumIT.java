@@ -206,7 +206,7 @@ final class ReportInChromiumIT {
           faults: [{number: 0, fault: "kill", target: name, nodes: [name], stage: "healed", from: 2000, to: 3000, trouble: name}],
           topics: [{name: name, queues: [{group: name, id: 0, begin: 0, end: 7}]}],
           consumers: [{name: name, topic: name, consumed: 1, lag: 2}],
-          messages: {outages: [], acknowledged: 7, refused: 0, unknown: 0, lastRead: null}})});
+          messages: {perSecond: 0, outages: [], acknowledged: 7, refused: 0, unknown: 0, lastRead: null}})});
         </script>
         """
             .formatted(name);

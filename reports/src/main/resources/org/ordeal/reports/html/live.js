@@ -270,6 +270,8 @@
     at("heal").addEventListener("click", () => command("heal", {}));
     at("send").addEventListener("click", () => command("send", {count: Number(at("count").value)}, at("send")));
     at("read").addEventListener("click", () => command("read", {}, at("read")));
+    at("rate").value = state.messages.perSecond;
+    at("rate").addEventListener("change", () => command("rate", {perSecond: Number(at("rate").value)}));
     aim(aimed);
   }
   function harms() {

@@ -76,6 +76,7 @@ public record ClusterState(
   /**
    * Outcomes of the messages that the page sent.
    *
+   * @param perSecond rate of its steady traffic
    * @param outages times without an acknowledgement, oldest first
    * @param acknowledged sends with {@code SEND_OK}
    * @param refused sends that certainly stored nothing
@@ -83,6 +84,7 @@ public record ClusterState(
    * @param lastRead what the last read found; null before the first
    */
   public record Messages(
+      int perSecond,
       List<Outage> outages,
       long acknowledged,
       long refused,

@@ -183,11 +183,12 @@ public final class LiveServer implements AutoCloseable {
                   command.path("topic").asText(),
                   command.path("queues").asInt(),
                   command.path("attributes").asText()));
+      case "rate" -> new CommandResult(view.rate(command.path("perSecond").asInt(-1)));
       default ->
           throw UsageException.unknownName(
               "command",
               name,
-              List.of("inject", "heal", "send", "read", "messages", "leaders", "topic"));
+              List.of("inject", "heal", "send", "read", "messages", "leaders", "topic", "rate"));
     };
   }
 

@@ -62,6 +62,9 @@ public interface LiveView {
    */
   String createTopic(String topic, int queues, String attributes) throws InterruptedException;
 
+  /** Sets the rate of the steady traffic in messages a second, 0 for none. */
+  String rate(int perSecond) throws InterruptedException;
+
   /** A message as a leader serves it. */
   @SuppressWarnings("ArrayRecordComponent") // only ever written as JSON
   record Stored(byte[] body) {}

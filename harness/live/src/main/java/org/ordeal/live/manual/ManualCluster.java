@@ -24,6 +24,7 @@ import org.ordeal.verdict.program.QueueReading;
 /** A cluster for manual tests: watched, and open to faults and messages. Thread-safe. */
 public final class ManualCluster implements LiveView, AutoCloseable {
 
+  private static final int MAX_PER_SECOND = 1_000;
   private static final int MAX_BURST = 1_000_000;
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
@@ -187,6 +188,20 @@ public final class ManualCluster implements LiveView, AutoCloseable {
     traffic.awaitAcknowledgements();
     programs.masters.create(topic, queues, attributes, true);
     return "The topic %s has %d queues in each group.".formatted(topic, queues);
+  }
+
+  @Override
+  public String rate(int perSecond) throws InterruptedException {
+    if (perSecond < 0 || perSecond > MAX_PER_SECOND) {
+      throw new UsageException(
+          "The steady traffic can have 0 to %,d messages a second, not %,d."
+              .formatted(MAX_PER_SECOND, perSecond));
+    }
+    sent.perSecond = perSecond;
+    traffic.applyRate();
+    return perSecond == 0
+        ? "The steady traffic has stopped."
+        : "The steady traffic is %,d messages a second.".formatted(perSecond);
   }
 
   @Override

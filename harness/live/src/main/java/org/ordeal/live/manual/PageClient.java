@@ -97,7 +97,7 @@ final class PageClient implements Closeable {
   }
 
   /** Restarts the steady traffic at the rate that the statistics have. */
-  private synchronized void applyRate() throws InterruptedException {
+  synchronized void applyRate() throws InterruptedException {
     pause();
     int perSecond = statistics.perSecond;
     if (perSecond > 0 && !closed) {

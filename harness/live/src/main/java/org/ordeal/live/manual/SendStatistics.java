@@ -66,11 +66,11 @@ final class SendStatistics {
 
   /**
    * Notes whether steady traffic runs from now on. A pause is no outage, but an outage goes on
-   * through a pause.
+   * through a pause unless the rate is 0.
    */
   synchronized void steady(boolean running, long nanos) {
     steady = running;
-    if (!isOutage(nanos)) {
+    if (perSecond == 0 || !isOutage(nanos)) {
       acknowledgedMillis = NEVER;
     }
   }
@@ -80,6 +80,6 @@ final class SendStatistics {
     if (isOutage(nanos)) {
       all.add(new Outage(acknowledgedMillis, null));
     }
-    return new ClusterState.Messages(all, acknowledged, refused, unknown, lastRead);
+    return new ClusterState.Messages(perSecond, all, acknowledged, refused, unknown, lastRead);
   }
 }

@@ -90,4 +90,10 @@ final class FakeView implements LiveView {
   public String createTopic(String topic, int queues, String attributes) {
     return "Created.";
   }
+
+  @Override
+  public String rate(int perSecond) {
+    commands.add("rate " + perSecond);
+    return "Set.";
+  }
 }

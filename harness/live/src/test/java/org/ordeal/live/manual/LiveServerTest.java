@@ -102,8 +102,10 @@ class LiveServerTest {
     post("heal", "{\"number\":3}", JSON);
     post("send", "{\"count\":10}", JSON + "; charset=utf-8");
     post("read", "{}", JSON, "Origin: http://" + page.getAuthority());
+    post("rate", "{\"perSecond\":5}", JSON);
     assertThat(view.commands)
-        .containsExactly("inject kill:leader@a=1", "heal null", "heal 3", "send 10", "read");
+        .containsExactly(
+            "inject kill:leader@a=1", "heal null", "heal 3", "send 10", "read", "rate 5");
   }
 
   @Test
