@@ -87,6 +87,7 @@ public final class AuditJobOptions extends JobOptions {
         new JobRun(
             where, job, new Uploads(Map.of(), account, _ -> store, false), terminal(console, true));
     console.log(where.describe());
+    found.describe().forEach(console::log);
     run.check();
     return console.interruptible(
         "The audit was interrupted.",

@@ -1,5 +1,7 @@
 package org.ordeal.kubernetes.audit;
 
+import static java.util.stream.Collectors.joining;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -23,13 +25,17 @@ public record Installation(List<ServerPod> servers, List<Service> services) {
 
   /** The programs of RocketMQ. A broker may have a proxy inside, a NameServer a controller. */
   enum PodRole {
-    BROKER(10911, "mqbroker|BrokerStartup"),
-    NAMESERVER(9876, "mqnamesrv|NamesrvStartup");
+    BROKER("brokers", 10911, "mqbroker|BrokerStartup"),
+    NAMESERVER("NameServers", 9876, "mqnamesrv|NamesrvStartup"),
+    CONTROLLER("controllers", 9878, "mqcontroller|ControllerStartup"),
+    PROXY("proxies", -1, "mqproxy|ProxyStartup");
 
+    final String plural;
     private final int port;
     private final String program;
 
-    PodRole(int port, String program) {
+    PodRole(String plural, int port, String program) {
+      this.plural = plural;
       this.port = port;
       this.program = program;
     }
@@ -144,5 +150,17 @@ public record Installation(List<ServerPod> servers, List<Service> services) {
       }
     }
     return host + ":" + port;
+  }
+
+  /** Returns a line for each role that has pods. */
+  public List<String> describe() {
+    return Stream.of(PodRole.values())
+        .filter(role -> !of(role).isEmpty())
+        .map(role -> "%-12s %s".formatted(role.plural, names(of(role))))
+        .toList();
+  }
+
+  private static String names(List<ServerPod> servers) {
+    return servers.stream().map(ServerPod::name).collect(joining(", "));
   }
 }

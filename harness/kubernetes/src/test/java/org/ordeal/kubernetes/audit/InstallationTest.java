@@ -50,9 +50,9 @@ class InstallationTest {
     pod("p-0", "command: [mqproxy]");
     pod("web", "ports: [{containerPort: 8081}]");
 
-    assertThat(found().servers())
-        .extracting(one -> one.name() + " " + one.role())
-        .containsExactly("b-0 BROKER", "b-1 BROKER", "n-0 NAMESERVER");
+    assertThat(found().describe())
+        .containsExactly(
+            "brokers      b-0, b-1", "NameServers  n-0", "controllers  c-0", "proxies      p-0");
     assertThat(found().nameServers()).containsExactly("10.0.0.3:9876");
 
     client
