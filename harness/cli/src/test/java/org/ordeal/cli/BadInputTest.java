@@ -3,6 +3,8 @@ package org.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -285,6 +287,15 @@ class BadInputTest {
     Files.writeString(run.resolve("run.json"), "{\"x");
     assertThat(ordeal("show", "--rewrite", run.toString())).isEqualTo(64);
     assertThat(err.toString()).contains("run.json:1 is corrupt");
+  }
+
+  @Test
+  void shouldListNamesForPrograms() throws IOException {
+    assertThat(ordeal("help", "faults", "--json")).isZero();
+    JsonNode faults = new ObjectMapper().readTree(out.toString()).get("faults");
+    assertThat(faults).isNotNull().isNotEmpty();
+    assertThat(faults.findValuesAsText("name")).contains("kill", "partition");
+    assertThat(faults.get(0).get("targets")).isNotEmpty();
   }
 
   @Test

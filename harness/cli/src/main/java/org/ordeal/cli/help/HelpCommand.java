@@ -1,14 +1,19 @@
 package org.ordeal.cli.help;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.help.HelpTopic.Item;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ordeal help}: a command's usage, the names of a topic, or all about one name. */
@@ -25,6 +30,9 @@ public final class HelpCommand extends Subcommand {
               + " anomalies or findings. Add a name for its details.")
   private List<String> args = List.of();
 
+  @Option(names = "--json", description = "Print a topic as one JSON object.")
+  private boolean json;
+
   @Override
   public Integer call() {
     List<String> topics = Stream.of(HelpTopic.values()).map(HelpTopic::toString).toList();
@@ -34,6 +42,7 @@ public final class HelpCommand extends Subcommand {
           args.subList(1, args.size()));
       return 0;
     }
+    refuse("needs a topic, such as faults", "--json");
     CommandLine command = spec.root().commandLine();
     for (String word : args) {
       CommandLine next = command.getSubcommands().get(word);
@@ -57,6 +66,13 @@ public final class HelpCommand extends Subcommand {
                 .map(name -> topic == HelpTopic.WORKLOADS ? SpecFile.workloadName(name) : name)
                 .map(name -> UsageException.named("entry of " + topic, name, all, Item::name))
                 .toList();
+    if (json) {
+      out()
+          .println(
+              Documents.text(
+                  Map.of(topic.toString(), items.stream().map(HelpCommand::document).toList())));
+      return;
+    }
     for (Item item : items) {
       row(item.name(), item.description());
       if (!names.isEmpty() || topic == HelpTopic.SYSTEMS) {
@@ -71,5 +87,13 @@ public final class HelpCommand extends Subcommand {
 
   private void row(String name, String text) {
     out().println(Usage.row(spec, 26, name, text));
+  }
+
+  private static Map<String, Object> document(Item item) {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("name", item.name());
+    document.put("description", item.description());
+    item.lists().forEach((title, values) -> document.put(title.toLowerCase(Locale.ROOT), values));
+    return document;
   }
 }
