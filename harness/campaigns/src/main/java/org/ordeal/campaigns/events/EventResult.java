@@ -21,7 +21,6 @@ import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.Unavailability.Window;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.settings.NodeNames;
-import org.ordeal.history.text.Plurals;
 import org.ordeal.reports.Headline;
 import org.ordeal.reports.WritesAfterFault;
 import org.ordeal.reports.html.Figures;
@@ -248,12 +247,12 @@ public record EventResult(
 
   /** Adds what became of the messages of the user's program. */
   EventResult with(ProgramResult program) {
-    boolean passed = outcome.verdict == Verdict.PASS;
-    String text = passed ? "Ordeal's own load: " + what : what;
-    String lost = "the program lacks " + Plurals.counted(program.missing(), "message");
-    return passed && program.missing() > 0
-        ? as(EventStatus.LOST, lost + ", as these settings allow; " + text, advice, remedy)
-        : as(outcome, text, advice, remedy);
+    boolean lost = program.missing() > 0;
+    String own = lost ? program.missing() + " missing, as these settings allow" : "nothing missing";
+    String text = "your program: " + own + "; Ordeal's own load: " + what;
+    return outcome.verdict == Verdict.PASS
+        ? as(lost ? EventStatus.LOST : outcome, text, advice, remedy)
+        : as(outcome, what, advice, remedy);
   }
 
   /** Returns the result with the user's names for brokers. */

@@ -83,8 +83,8 @@ public record TestReport(
     var all = before.program().values().stream().flatMap(one -> one.covered().stream()).toList();
     Map<String, String> parts = new TreeMap<>();
     for (Covered part : Covered.values()) {
-      String yes = part.compareTo(Covered.REDELIVERY) < 0 ? "Checked in the program" : "It met";
-      String no = part.compareTo(Covered.REDELIVERY) < 0 ? "Not checked" : "Not met";
+      String yes = part.compareTo(Covered.REDELIVERY) < 0 ? "Checked in the program" : "Happened";
+      String no = part.compareTo(Covered.REDELIVERY) < 0 ? "Not checked" : "Never happened";
       String name = part.label().replace('-', ' ');
       parts.compute(
           all.contains(part) ? yes : no,

@@ -295,7 +295,7 @@ class WorkVerdictTest {
     wire.commit(3);
     failed.setReconsumeTimes(1);
     wire.fetch(RequestCode.PULL_MESSAGE, "%RETRY%shop", 0, failed);
-    wire.expect(UNKNOWN);
+    assertThat(wire.expect(UNKNOWN).flows()).isEmpty();
   }
 
   @Test

@@ -99,9 +99,6 @@ public final class ProgramCheck {
   private final Map<String, Integer> stories = new HashMap<>();
   private final Set<String> gaps = new LinkedHashSet<>();
 
-  /** False if traffic went unseen, so that nothing is missing for certain. */
-  private final boolean complete;
-
   /**
    * Reads the events of a program up to a reading.
    *
@@ -120,8 +117,6 @@ public final class ProgramCheck {
     storedBefore = messages.in(previous);
     gaps.addAll(reading.problems());
     recent(TrafficUnread.class).forEach(one -> gaps.add(one.why()));
-    complete = gaps.isEmpty();
-    lasts = !complete;
     WireHistory ledger = new WireHistory(nemesis, reading.endNanos());
     for (ProgramMessage one : messages.all) {
       if (one.dueNanos <= reading.cutoffNanos()) {
@@ -179,6 +174,9 @@ public final class ProgramCheck {
 
   /** Checks the round, which had these faults. To be called once. */
   public ProgramResult result(List<FaultSpan> faults, FlowScope scope) {
+    if (!gaps.isEmpty()) { // Traffic went unseen, so no count would be right.
+      return new ProgramResult(List.of(), List.of(), warnings, List.copyOf(gaps), covered, 0, true);
+    }
     lastFaultNanos =
         faults.stream().mapToLong(FaultSpan::activeNanos).reduce(previous.cutoffNanos(), Math::max);
     members.conflicts.keySet().removeIf(scope.groups.negate());
@@ -261,10 +259,8 @@ public final class ProgramCheck {
   void report(Anomaly one, @Nullable String key) {
     boolean told = stories.merge(one.kind().id() + one.key(), 1, Integer::sum) <= CheckResult.KEPT;
     var story = told && key != null ? WireHistory.story(messages, key) : one.operations();
-    if (complete) {
-      Anomaly whole = new Anomaly(one.kind(), one.key(), one.summary(), story, one.details());
-      found.add(whole.explainedBy(one.explanation()));
-    }
+    Anomaly whole = new Anomaly(one.kind(), one.key(), one.summary(), story, one.details());
+    found.add(whole.explainedBy(one.explanation()));
   }
 
   private void requireTraffic(FaultSpan fault, List<ProgramMessage> all) {

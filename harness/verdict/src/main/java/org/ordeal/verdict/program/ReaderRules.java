@@ -82,13 +82,14 @@ final class ReaderRules {
         && fresh.stream().anyMatch(one -> one.acknowledged() && round.isInRound(one.dueNanos))) {
       gap("finished no message that was sent after the fault. Its filter is " + filters() + ".");
     }
-    Predicate<WireDelivery> isNew = one -> one.fetch.nanos() > round.previous.endNanos();
+    Predicate<WireDelivery> isNew = one -> one.fetch.nanos() > round.previous.cutoffNanos();
     var recent = sent.stream().filter(one -> one.to(name).stream().anyMatch(isNew));
     long dead = sent.stream().filter(m -> m.isDead(name) && round.isInRound(m.dueNanos)).count();
     if (dead > 0) {
       round.warnings.add("%s left %s.".formatted(name, Plurals.counted(dead, "dead letter")));
     }
-    long repeated = recent.filter(one -> one.isRepeated(name)).count();
+    var due = recent.filter(one -> one.dueNanos <= round.reading.cutoffNanos());
+    long repeated = due.filter(one -> one.isRepeated(name)).count();
     round.cover(Covered.REDELIVERY, repeated > 0);
     List<String> lines = new ArrayList<>(topic.lines());
     String verb = round.messages.opened.endToEnd() ? "processed" : "committed";
@@ -274,9 +275,9 @@ final class ReaderRules {
           (next.producer().equals(one.producer()) || one.answeredNanos() < next.send.nanos())
               && (ahead.line().client().equals(line.client())
                   || ahead.line().nanos() < line.absentNanos());
-      if (!ahead.equals(work) && certain && line.nanos() > round.previous.endNanos()) {
-        late++;
-        if (sequence != null) {
+      if (!ahead.equals(work) && certain) {
+        late += round.isInRound(one.dueNanos) ? 1 : 0;
+        if (sequence != null && line.nanos() > round.previous.endNanos()) {
           String later = ahead.message().key() + ", which was sent later.";
           report(OUT_OF_ORDER, one, "processed " + one.key() + " after " + later);
         }
