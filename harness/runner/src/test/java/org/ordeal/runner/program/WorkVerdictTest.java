@@ -266,7 +266,16 @@ class WorkVerdictTest {
   }
 
   @Test
+  void shouldNotWarnOfAFailedSendThatWasNotAccepted() {
+    wire.stored.remove(wire.send(ResponseCode.SYSTEM_ERROR, wire.store("a")));
+    wire.pass(5);
+    assertThat(wire.expect(PASS).warnings()).isEmpty();
+  }
+
+  @Test
   void shouldNotWarnOfASendThatAKillCutOff() {
+    wire = new WireScript(false);
+    wire.send("first");
     wire.stored.remove(wire.send(ResponseCode.SYSTEM_ERROR, wire.store("a")));
     kill();
     assertThat(wire.expect(PASS).warnings()).isEmpty();

@@ -295,7 +295,9 @@ public final class ProgramCheck {
         report(Objects.requireNonNull(gone.get(one)), one.key());
       }
     }
-    warnOfSends(topic, sent);
+    // Accepted keys show which failed sends did harm.
+    boolean followed = sent.stream().anyMatch(one -> one.accepted != null);
+    warnOfSends(topic, sent.stream().filter(one -> !followed || one.accepted != null).toList());
     cover(Covered.FAILED_SEND, sent.stream().anyMatch(one -> isInRound(one.failedNanos)));
     Object count = lost.isEmpty() ? "none" : lost.size();
     boolean hit = faults.stream().allMatch(fault -> sent.stream().anyMatch(fault::exposes));
@@ -336,7 +338,7 @@ public final class ProgramCheck {
     }
     return one.send.mode() == SendMode.ONE_WAY
         ? "were one-way. Send synchronously or with a callback, and repeat what fails."
-        : "failed and were not repeated. Only --accepted shows those that fail inside the client.";
+        : "failed and were not repeated. More may have failed inside the client: see --accepted.";
   }
 
   /** A message that a broker still holds back may be lost, and no later round may come to tell. */
