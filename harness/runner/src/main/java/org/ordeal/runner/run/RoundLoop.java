@@ -347,10 +347,11 @@ record RoundLoop(
     Optional<RuledCheck> judged = early.isPresent() ? early : reader.judgeLastRound();
     boolean damaged = judged.filter(RoundLoop::leavesDamage).isPresent();
     progress.proved(
-        "%d/%d %s"
+        "%d/%d %s%s"
             .formatted(
                 round + 1,
                 rounds(),
+                program == null ? "" : "the brokers: ",
                 judged
                     .map(read -> describe(round, read))
                     .orElse("recovered; its verdict comes at the end")));
