@@ -47,7 +47,8 @@ public final class OutsideClient implements ClusterNode {
     /** Runs before the signal, which is SIGTERM if it is graceful. */
     default void ending(boolean graceful) throws InterruptedException {}
 
-    default void ended() throws InterruptedException {}
+    /** Runs once it is dead; it has hung if it outlived the grace period of SIGTERM. */
+    default void ended(boolean hung) throws InterruptedException {}
 
     default void awaitWork(Duration timeout) throws InterruptedException {}
   }
@@ -182,10 +183,11 @@ public final class OutsideClient implements ClusterNode {
                 && family.stream()
                     .flatMap(one -> ProcStat.read(one.pid()).stream())
                     .allMatch(one -> one.nodeState() == NodeState.GONE);
+    boolean hung = false;
     try {
       if (grace.isPositive()) {
         signal("TERM");
-        Polling.until(grace, gone);
+        hung = !Polling.until(grace, gone);
       }
     } finally {
       killAll(last, family);
@@ -193,7 +195,7 @@ public final class OutsideClient implements ClusterNode {
     if (!Polling.until(KILL_TIMEOUT, gone)) {
       throw new FaultException("The program on %s has outlived SIGKILL.".formatted(name()));
     }
-    hooks.ended();
+    hooks.ended(hung);
   }
 
   /** Returns the process and its descendants, of which some may have left its group. */

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
@@ -23,6 +26,23 @@ class OutsideClientTest {
     assertThat(Polling.until(Duration.ofMinutes(1), () -> !client.lastLogLines(1).isEmpty()))
         .isTrue();
     return client;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TERM, 1, true", "HUP, 60000, false"})
+  void shouldTellOfAShutdownThatHangs(String ignored, long graceMillis, boolean hangs)
+      throws Exception {
+    OutsideClient client = run("trap '' %s; echo up; exec tail -f /dev/null".formatted(ignored));
+    List<Boolean> told = new ArrayList<>();
+    client.setHooks(
+        new OutsideClient.ProgramHooks() {
+          @Override
+          public void ended(boolean hung) {
+            told.add(hung);
+          }
+        });
+    client.stop(Duration.ofMillis(graceMillis));
+    assertThat(told).containsExactly(hangs);
   }
 
   @Test

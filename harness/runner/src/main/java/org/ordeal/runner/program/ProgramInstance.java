@@ -43,6 +43,7 @@ import org.ordeal.verdict.program.WireEvent.InstanceEnded;
 import org.ordeal.verdict.program.WireEvent.LineEffect;
 import org.ordeal.verdict.program.WireEvent.LineSeen;
 import org.ordeal.verdict.program.WireEvent.OutputSeen;
+import org.ordeal.verdict.program.WireEvent.TrafficUnread;
 import org.ordeal.verdict.program.WireEvent.WireSource;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
 
@@ -182,6 +183,10 @@ final class ProgramInstance implements AutoCloseable, ProgramHooks {
     running = true;
   }
 
+  private void untested(String why) {
+    log.add(new TrafficUnread(cluster.nanos(), why));
+  }
+
   Set<WireSource> connections() {
     return log.open.stream().filter(one -> one.client().equals(client)).collect(toSet());
   }
@@ -199,21 +204,24 @@ final class ProgramInstance implements AutoCloseable, ProgramHooks {
     if (command != null) {
       CheckRan ran = context.commands.run(command, environment);
       if (ran.exitCode() != 0) {
-        log.gaps.add("The command that ends %s failed: %s".formatted(service.name(), ran.output()));
+        untested("The command that ends %s failed: %s".formatted(service.name(), ran.output()));
       }
       context.clock.sleep(Duration.ofSeconds(1)); // The follower of its log copies the last lines.
     }
   }
 
   @Override
-  public void ended() throws InterruptedException {
+  public void ended(boolean hung) throws InterruptedException {
+    if (hung) {
+      untested(describe("did not end within 30 s of SIGTERM, and was killed"));
+    }
     readOutput();
     log.add(new InstanceEnded(cluster.nanos(), client));
     Set<WireSource> had = Objects.requireNonNull(before);
     int needed = Math.max(1, sharesLinks ? 1 : had.size());
     if (!context.clock.poll(
         REACTION, () -> Sets.difference(had, log.open).size() >= needed, closed -> closed)) {
-      log.gaps.add(
+      untested(
           "The connections of %s did not close, so it was not ended. Give a service that is no child of its command the commands stop and kill in --spec."
               .formatted(service.name()));
     }
@@ -227,9 +235,9 @@ final class ProgramInstance implements AutoCloseable, ProgramHooks {
       before = null;
       if (!context.clock.poll(
           timeout,
-          () -> !had.containsAll(connections()) || node.endedEarly() || !log.gaps.isEmpty(),
+          () -> !had.containsAll(connections()) || node.endedEarly() || log.unreadable != null,
           back -> back)) {
-        log.gaps.add(describe("did not connect after its restart"));
+        untested(describe("did not connect after its restart"));
       }
       context.clock.sleep(RunningProgram.FLOW);
     }

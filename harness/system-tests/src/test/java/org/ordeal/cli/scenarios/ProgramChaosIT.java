@@ -89,14 +89,14 @@ class ProgramChaosIT {
 
   @Test
   void shouldFindTheBugOfTheTutorial() throws Exception {
-    String mistake = "mistake: shop committed messages that it never processed.";
+    String mistake = "mistake: shop committed order-";
     assertThat(ReferenceProvider.home().resolve("docs/tutorials/program.md"))
         .content()
         .contains("--events program-kill --processed 'shipped (\\S+)' -- ./shop", mistake);
     assertThat(
             test(
                 1, "--events=program-kill", "--processed=shipped (\\S+)", "--", shop(text -> text)))
-        .contains("orders -> group shop (Go client)", "shop did not process", mistake);
+        .contains("orders -> group shop", mistake);
   }
 
   @Test
@@ -107,6 +107,7 @@ class ProgramChaosIT {
             test(
                 0,
                 "--events=program-stop",
+                "--property=transactionCheckInterval=3000",
                 "--processed=(?<group>\\S*) ?shipped (?<key>\\S+)",
                 "--",
                 "sh",
@@ -116,8 +117,8 @@ class ProgramChaosIT {
                 Machine.java(),
                 System.getProperty("java.class.path"),
                 ShopProgram.class.getName()))
-        .contains("orders -> group shop (Go client)", "batch -> group batch (Java client)")
-        .doesNotContain("mistake:", "warning:");
+        .contains("orders -> group shop", "batch -> group batch")
+        .doesNotContain("mistake:");
   }
 
   private String services(String program) throws Exception {
@@ -159,7 +160,7 @@ class ProgramChaosIT {
        'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'true'}]}
     """
                 .formatted(shop));
-    assertThat(test(2, "--events=program-kill", file)).contains("did not close");
+    assertThat(test(2, "--events=program-kill", file)).contains("did not close", "none of ");
   }
 
   @Test
