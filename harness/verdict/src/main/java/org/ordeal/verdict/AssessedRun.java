@@ -283,7 +283,7 @@ final class AssessedRun {
             .map(Feature::label)
             .filter(label -> !on.contains(label))
             .toList();
-    return on.isEmpty()
+    return on.isEmpty() || info.spec().load().program() != null
         ? ""
         : off.isEmpty()
             ? "All %d features were on.".formatted(on.size())

@@ -44,6 +44,6 @@ public final class TrialOptions {
       defaultValue = "60s",
       description =
           "Time that the cluster may take to recover after all faults are healed. Default:"
-              + " ${DEFAULT-VALUE}.")
+              + " ${DEFAULT-VALUE}; 150s with a program.")
   public Duration recovery;
 }

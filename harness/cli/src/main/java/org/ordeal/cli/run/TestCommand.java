@@ -381,7 +381,7 @@ public final class TestCommand extends Subcommand {
   }
 
   private static String programCaveat(RunPlan plan) {
-    return "Before each event, Ordeal loses an answer to each producer, refuses its sends for 5 s, stores some twice, and loses the ends of some transactions. No file expires, and the brokers get no closing restart. "
+    return "Ordeal changes its own client nodes, not your program. Before each event, Ordeal loses an answer to each producer, refuses its sends for 5 s, stores some twice, and loses the ends of some transactions. No file expires, and the brokers get no closing restart. "
         + (Objects.requireNonNull(plan.request().load().program()).processed() == null
             ? "Without --processed, a message counts as consumed once it is committed or acknowledged."
             : "A message counts as consumed once a line of the program's output names it.")

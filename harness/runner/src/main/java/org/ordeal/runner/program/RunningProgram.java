@@ -162,8 +162,11 @@ public final class RunningProgram implements Closeable {
         throw new EnvironmentException(String.valueOf(refused.getMessage()), refused);
       }
       progress.accept(
-          "%s prints to %s"
-              .formatted(one.service.name(), one.node.directory().resolve(LogTail.CONSOLE)));
+          "%s is the node %s, and prints to %s"
+              .formatted(
+                  one.service.name(),
+                  one.node.name(),
+                  one.node.directory().resolve(LogTail.CONSOLE)));
     }
   }
 
