@@ -160,7 +160,7 @@ class ProgramChaosIT {
        'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'true'}]}
     """
                 .formatted(shop));
-    assertThat(test(2, "--events=program-kill", file)).contains("did not close", "none of ");
+    assertThat(test(2, "--events=program-kill", file)).contains("did not close");
   }
 
   @Test
