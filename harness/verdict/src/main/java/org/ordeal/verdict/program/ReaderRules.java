@@ -269,13 +269,7 @@ final class ReaderRules {
       String place = Objects.requireNonNullElse(sequence, one.answer.queue());
       round.cover(Covered.ORDER, sequence != null && newest.containsKey(place));
       var ahead = newest.merge(place, work, (a, b) -> a.message().number > one.number ? a : b);
-      // Sends or lines of two instances have an order only if they do not overlap.
-      ProgramMessage next = ahead.message();
-      boolean certain =
-          (next.producer().equals(one.producer()) || one.answeredNanos() < next.send.nanos())
-              && (ahead.line().client().equals(line.client())
-                  || ahead.line().nanos() < line.absentNanos());
-      if (!ahead.equals(work) && certain) {
+      if (!ahead.equals(work) && overtakes(ahead, work)) {
         late += round.isInRound(one.dueNanos) ? 1 : 0;
         if (sequence != null && line.nanos() > round.previous.endNanos()) {
           String later = ahead.message().key() + ", which was sent later.";
@@ -284,5 +278,14 @@ final class ReaderRules {
       }
     }
     return late;
+  }
+
+  /** Sends or lines of two instances have an order only if they do not overlap. */
+  private static boolean overtakes(FinishedWork ahead, FinishedWork work) {
+    ProgramMessage one = work.message();
+    ProgramMessage next = ahead.message();
+    return (next.producer().equals(one.producer()) || one.answeredNanos() < next.send.nanos())
+        && (ahead.line().client().equals(work.line().client())
+            || ahead.line().nanos() < work.line().absentNanos());
   }
 }
