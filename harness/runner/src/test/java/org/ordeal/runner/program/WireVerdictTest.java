@@ -234,6 +234,37 @@ class WireVerdictTest {
         Stream.ofNullable(mistake).toArray(AnomalyKind[]::new));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldTellAnAbandonedConnectionFromASecondMember(boolean asksAgain) throws Exception {
+    WireDecoder old = wire.link;
+    wire.join();
+    wire.connect("c2");
+    wire.join();
+    wire.pass(20);
+    wire.join();
+    wire.pull(0, wire.send("a"));
+    wire.link = old;
+    wire.pull(1); // the late answer to a long poll
+    if (asksAgain) {
+      wire.pull(1);
+      wire.expect(FAIL, AnomalyKind.CONFLICTING_MEMBERS);
+    } else {
+      wire.expect(PASS);
+    }
+  }
+
+  @Test
+  void shouldWaitForAMessageThatLiesBeforeTheSecondCopyOfADeliveredOne() throws Exception {
+    wire.join();
+    MessageExt first = wire.send("a");
+    wire.pull(0, first);
+    wire.send("b");
+    wire.store("a").setBornTimestamp(first.getBornTimestamp());
+    wire.settled = false;
+    expect(UNKNOWN, "may be done yet");
+  }
+
   @Test
   void shouldNameAnUnconsumedQueueOnlyAfterTheWait() {
     wire.join();

@@ -45,10 +45,14 @@ final class GroupMembers {
   private final Map<List<?>, Map<String, String>> latest = new HashMap<>();
   private final Set<String> broadcast = new HashSet<>();
 
+  /** By member: the latest answer after which it has asked for the same queue again. */
+  private final Map<List<?>, Long> askedAfterNanos = new HashMap<>();
+
   /** The groups of which one client node has several members at once. */
   private final Set<String> crowded = new HashSet<>();
 
   GroupMembers(List<WireEvent> events, long sinceNanos) {
+    Map<List<?>, Long> answered = new HashMap<>();
     for (WireEvent event : events) {
       if (event instanceof MemberSeen said) {
         present.merge(
@@ -60,12 +64,15 @@ final class GroupMembers {
           broadcast.add(said.group());
         }
       } else if (event instanceof FetchSeen fetch) {
-        lastFetchNanos.put(List.of(fetch.source(), fetch.group()), fetch.nanos());
+        List<?> member = List.of(fetch.source(), fetch.group());
+        lastFetchNanos.put(member, fetch.nanos());
+        Long before = answered.put(List.of(member, fetch.queue()), fetch.nanos());
+        askedAfterNanos.merge(member, Objects.requireNonNullElse(before, 0L), Math::max);
       }
     }
     for (Presence one : present.values()) {
       for (Presence other : present.values()) {
-        long until = Math.min(lastNanos(one.said), lastNanos(other.said));
+        long until = bothActiveUntil(one.said, other.said);
         if (one.fromNanos < other.fromNanos
             && one.said.group().equals(other.said.group())
             && until - other.fromNanos
@@ -89,7 +96,7 @@ final class GroupMembers {
       }
     }
     // Earlier members count only for a group that has no others: it has stopped.
-    Predicate<MemberSeen> gone = said -> lastNanos(said) <= sinceNanos;
+    Predicate<MemberSeen> gone = said -> lastNanos(said, lastFetchNanos) <= sinceNanos;
     for (var reader : readers.entrySet()) {
       if (crowded.contains(reader.getKey().group()) || !reader.getValue().stream().allMatch(gone)) {
         reader.getValue().removeIf(gone);
@@ -113,8 +120,17 @@ final class GroupMembers {
         said.clientId().isEmpty() ? said.filters() : said.clientId());
   }
 
-  private long lastNanos(MemberSeen said) {
-    return Math.max(said.nanos(), lastFetchNanos.getOrDefault(key(said), 0L));
+  private static long lastNanos(MemberSeen said, Map<List<?>, Long> fetches) {
+    return Math.max(said.nanos(), fetches.getOrDefault(key(said), 0L));
+  }
+
+  /**
+   * A client that reconnects may leave its old connection open, where the broker answers a long
+   * poll much later. So only requests show that two connections of one identity are two members.
+   */
+  private long bothActiveUntil(MemberSeen one, MemberSeen other) {
+    var fetches = identity(one).equals(identity(other)) ? askedAfterNanos : lastFetchNanos;
+    return Math.min(lastNanos(one, fetches), lastNanos(other, fetches));
   }
 
   /** Compares two members that were active at the same time. */

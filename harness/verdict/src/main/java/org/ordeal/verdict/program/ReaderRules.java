@@ -57,9 +57,22 @@ final class ReaderRules {
     this.sent = sent;
     name = reader.name();
     said = round.members.readers.getOrDefault(reader, List.of());
-    var came = sent.stream().filter(one -> !one.to(name).isEmpty());
-    var copies = came.flatMap(one -> Stream.ofNullable(round.stored.get(one)));
+    var copies = sent.stream().flatMap(this::deliveredCopies);
     reached = copies.collect(groupingBy(WireCopy::queue, summarizingLong(WireCopy::offset)));
+  }
+
+  /**
+   * A message can be stored twice, and the delivery of one copy says nothing of the other's queue.
+   */
+  private Stream<WireCopy> deliveredCopies(ProgramMessage message) {
+    WireCopy stored = round.stored.get(message);
+    return message.to(name).stream()
+        .map(delivery -> delivery.copy)
+        .filter(
+            one ->
+                stored != null
+                    && one.queue().equals(stored.queue())
+                    && one.offset() == stored.offset());
   }
 
   /** Returns the flow of the topic, continued to the reader. */
