@@ -79,7 +79,7 @@ class OrdealContainerChaosIT {
       cluster.kill("leader");
       cluster.awaitLeader();
       assertThatThrownBy(() -> cluster.assertNoneLost("orders"))
-          .hasMessageContaining("No send to orders from c0 was acknowledged after");
+          .hasMessageContaining("No send to orders from c0 succeeded after");
       await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(this::send);
       cluster.assertNoneLost("orders");
 
