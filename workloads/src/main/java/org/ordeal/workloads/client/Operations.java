@@ -70,7 +70,7 @@ public record Operations(ClientEnvironment environment, MessageSizes sizes, long
     return null;
   }
 
-  /** Does the same, on request at the former master while there is one. */
+  /** Reads one offset; with {@code oldRoute}, at the former master while there is one. */
   public void read(RecordedProcess process, Layout.Queue queue, long offset, boolean oldRoute)
       throws InterruptedException {
     MasterRoute route = MasterRoute.of(environment, queue.group(), oldRoute, timeoutMillis);
