@@ -68,6 +68,8 @@ final class ToyNode {
               role.equals("leader")
                   ? "brokerRole=ASYNC_MASTER\nbrokerId=0\n"
                   : "brokerRole=SLAVE\nbrokerId=1\n";
+        } else if (text.contains("\"code\":28,")) {
+          body = "{\"table\":{\"commitLogMaxOffset\":\"0\"}}";
         } else if (text.endsWith("brokerPermission=6")) {
           Files.deleteIfExists(UNREGISTERED);
           // Like Apache's broker, it replaces its file only if it can write a backup first.
