@@ -39,7 +39,7 @@ record BreakerCommand(Process process) implements AutoCloseable {
       Process search = start("command -v " + program, nowhere, nowhere, System.getenv()).process;
       if (search.onExit().join().exitValue() != 0) {
         throw new EnvironmentException(
-            "--during needs %s, which was not found. To break pods, use --kubernetes with --faults."
+            "--during needs %s, which was not found. Install it, or give its whole path."
                 .formatted(program));
       }
     }
