@@ -1,6 +1,8 @@
 package org.ordeal.runner.program;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static org.apache.rocketmq.common.sysflag.MessageSysFlag.TRANSACTION_COMMIT_TYPE;
+import static org.apache.rocketmq.common.sysflag.MessageSysFlag.TRANSACTION_ROLLBACK_TYPE;
 import static org.ordeal.runner.program.WireDecoder.text;
 
 import java.net.InetSocketAddress;
@@ -21,6 +23,7 @@ import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
 import org.ordeal.history.NodeKind;
 import org.ordeal.runner.program.Provocations.SendFate;
+import org.ordeal.verdict.program.WireEvent.DecisionSeen;
 import org.ordeal.verdict.program.WireEvent.TransactionChecked;
 import org.ordeal.verdict.program.WireEvent.WireSource;
 
@@ -121,10 +124,19 @@ final class ProgramLink implements LinkTap {
   }
 
   private boolean losesEnd(WireCommand end) {
+    String id = text(end, "msgId");
+    long decision = WireDecoder.number(end, "commitOrRollback");
     if (Boolean.parseBoolean(text(end, "fromTransactionCheck"))) {
-      provocations.unchecked.remove(text(end, "msgId"));
+      provocations.unchecked.remove(id);
     }
-    return provocations.unchecked.contains(text(end, "msgId"));
+    boolean lost = provocations.unchecked.contains(id);
+    if (lost && decision == TRANSACTION_COMMIT_TYPE) {
+      provocations.lostCommits.add(id);
+    } else if (decision == TRANSACTION_ROLLBACK_TYPE && provocations.lostCommits.remove(id)) {
+      // Only now: a broker owes nothing for a commit that it never got.
+      log.add(new DecisionSeen(clock.getAsLong(), id, true));
+    }
+    return lost;
   }
 
   private SendFate fateOf(WireCommand send) {

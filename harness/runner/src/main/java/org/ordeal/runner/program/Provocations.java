@@ -39,6 +39,9 @@ final class Provocations {
   /** Ids of the half messages that stay open until the program answers a broker's check. */
   final Set<String> unchecked = ConcurrentHashMap.newKeySet();
 
+  /** Ids of the half messages whose commit the links have dropped. */
+  final Set<String> lostCommits = ConcurrentHashMap.newKeySet();
+
   /** The client nodes whose sends are all refused, and whether one has been. */
   final Map<String, Boolean> refused = new ConcurrentHashMap<>();
 

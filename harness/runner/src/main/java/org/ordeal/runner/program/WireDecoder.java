@@ -193,7 +193,7 @@ final class WireDecoder implements LinkTap {
         .getOrDefault(field, command.fields().getOrDefault(SHORT.getOrDefault(field, field), ""));
   }
 
-  private static long number(WireCommand command, String field) {
+  static long number(WireCommand command, String field) {
     return number(text(command, field));
   }
 

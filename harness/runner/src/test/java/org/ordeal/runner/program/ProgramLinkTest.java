@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.wire.FrameSplitter;
 import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireFormat;
@@ -30,6 +33,7 @@ import org.ordeal.verdict.program.WireEvent.DecisionSeen;
 import org.ordeal.verdict.program.WireEvent.WireSource;
 
 class ProgramLinkTest {
+  private static final String COMMIT = "8";
   private static final InetSocketAddress DIALLED =
       new InetSocketAddress(InetAddress.ofLiteral("127.1.2.3"), 10911);
 
@@ -122,8 +126,7 @@ class ProgramLinkTest {
     assertThat(provocations.refused).isEqualTo(Map.of("c1", true, "c2", false));
   }
 
-  @Test
-  void shouldLeaveATransactionOpenUntilItIsChecked() throws IOException {
+  private void sendHalfMessage() {
     provocations.setActive(true);
     ask(
         RequestCode.SEND_MESSAGE_V2,
@@ -132,19 +135,39 @@ class ProgramLinkTest {
             "orders",
             "i",
             MessageDecoder.messageProperties2String(Map.of("TRAN_MSG", "true", "UNIQ_KEY", "a"))));
-    assertThat(end("a", false)).isZero();
-    assertThat(end("b", false)).isOne();
-    assertThat(end("a", true)).isOne();
+  }
+
+  @Test
+  void shouldLeaveATransactionOpenUntilItIsChecked() throws IOException {
+    sendHalfMessage();
+    assertThat(end("a", COMMIT, false)).isZero();
+    assertThat(end("b", COMMIT, false)).isOne();
+    assertThat(end("a", COMMIT, true)).isOne();
     assertThat(provocations.unchecked).isEmpty();
     assertThat(WireEvent.read(directory, log.flush()))
         .filteredOn(DecisionSeen.class::isInstance)
         .hasSize(2);
   }
 
-  private int end(String id, boolean checked) {
+  /** The decisions are 8 to commit, 12 to roll back, and 0 for unknown. */
+  @ParameterizedTest
+  @CsvSource({"8, 12, true false", "8, 0 12, true false", "8, 0 0, ''", "12, 12, false"})
+  void shouldRecordALostCommitOnceTheCheckerContradictsIt(
+      String decision, String checks, String recorded) throws IOException {
+    sendHalfMessage();
+    end("a", decision, false);
+    List.of(checks.split(" ")).forEach(answer -> end("a", answer, true));
+    var commits =
+        WireEvent.read(directory, log.flush()).stream()
+            .flatMap(one -> one instanceof DecisionSeen seen ? Stream.of(seen) : Stream.empty())
+            .map(seen -> String.valueOf(seen.commits()));
+    assertThat(String.join(" ", commits.toList())).isEqualTo(recorded);
+  }
+
+  private int end(String id, String decision, boolean checked) {
     return ask(
         RequestCode.END_TRANSACTION,
-        Map.of("msgId", id, "commitOrRollback", "8", "fromTransactionCheck", "" + checked));
+        Map.of("msgId", id, "commitOrRollback", decision, "fromTransactionCheck", "" + checked));
   }
 
   private WireScript pullTwo() throws Exception {
