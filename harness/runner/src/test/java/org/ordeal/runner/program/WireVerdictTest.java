@@ -130,6 +130,25 @@ class WireVerdictTest {
 
   @ParameterizedTest
   @CsvSource({
+    "paid || refunded, paid, UNKNOWN",
+    "TAGS = 'paid', paid, UNKNOWN",
+    "paid || refunded, refund, PASS"
+  })
+  void shouldNeedAReaderForEachTag(String filter, String secondFilter, Verdict verdict)
+      throws Exception {
+    wire.demand(false, false);
+    wire.join("one", "CLUSTERING", filter);
+    MessageExt refund = wire.send("a", "TAGS", "refund");
+    MessageExt paid = wire.send("b", "TAGS", "paid");
+    wire.pull(0, paid);
+    wire.group = "billing";
+    wire.join("one", "CLUSTERING", secondFilter);
+    wire.pull(0, secondFilter.equals("paid") ? paid : refund);
+    expect(verdict, verdict == PASS ? "lost" : "Nobody reads the tag 'refund' of orders");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "0, true, PASS, lost",
     "0, false, FAIL, 1 not committed",
     "-1, false, PASS, 1 dead letter"

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -304,19 +305,29 @@ public final class ProgramCheck {
     String idle = hit ? "" : "; this topic was idle during the fault";
     var lines = List.of("%s of %d acknowledged messages lost%s".formatted(count, due.size(), idle));
     var alone = new MessageFlow(topic + ", no consumer", "", due.size(), lost.size(), 0, 0, lines);
-    List<MessageFlow> flows =
+    List<ReaderRules> readers =
         members.readers.keySet().stream()
             .filter(one -> one.topic().equals(topic) && scope.groups.test(one.group()))
-            .map(reader -> new ReaderRules(this, reader, sent).check(alone))
+            .map(reader -> new ReaderRules(this, reader, sent))
             .toList();
-    if (!flows.isEmpty()) {
-      return flows;
-    }
     if (scope.equals(FlowScope.ALL) && !messages.demands.unread().contains(topic)) {
-      gap("Nobody reads " + topic + ". Start its consumer, or declare that it has none.");
+      requireReaders(topic, due, readers);
+    }
+    if (!readers.isEmpty()) {
+      return readers.stream().map(reader -> reader.check(alone)).toList();
     }
     requireClosed(topic, "", sent.stream().filter(one -> !stored.containsKey(one)));
     return List.of(alone);
+  }
+
+  /** A message that every filter leaves out has no reader either. */
+  private void requireReaders(String topic, List<ProgramMessage> due, List<ReaderRules> readers) {
+    var unread = due.stream().filter(one -> stored.containsKey(one) && one.deliveries.isEmpty());
+    var unwanted = unread.filter(one -> readers.stream().noneMatch(reader -> reader.wants(one)));
+    var tagged = unwanted.map(one -> "the tag '%s' of %s".formatted(one.wire.tag(), topic));
+    (readers.isEmpty() ? Optional.of(topic) : tagged.findFirst())
+        .map("Nobody reads %s. Start its consumer, or list the topic as unread."::formatted)
+        .ifPresent(this::gap);
   }
 
   private void warnOfSends(String topic, List<ProgramMessage> sent) {

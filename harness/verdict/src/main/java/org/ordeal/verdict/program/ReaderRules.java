@@ -136,7 +136,8 @@ final class ReaderRules {
     String none =
         round.messages.opened.endToEnd()
             ? "no line that --processed matches names the key, the id or the body of one."
-            : "committed none. Its listener hangs or fails, or it keeps its offsets elsewhere and needs --processed.";
+            : "committed none. Its listener hangs or fails, or it keeps its offsets elsewhere and"
+                + " needs --processed.";
     gap("received %s, and %s".formatted(Plurals.counted(received, "message"), none));
     round.lasts |= round.reading.settled() || got.stream().anyMatch(WireDelivery::isReleased);
     return false;
@@ -162,11 +163,15 @@ final class ReaderRules {
   }
 
   private boolean isOwed(ProgramMessage message) {
-    WireCopy copy = round.stored.get(message);
-    return copy != null
-        && (message.answer != null || message.failedNanos == NEVER || message.accepted != null)
+    return (message.answer != null || message.failedNanos == NEVER || message.accepted != null)
         && round.isInRound(message.dueFor(name))
-        && filters().stream().anyMatch(filter -> passes(filter, message, copy));
+        && wants(message);
+  }
+
+  /** Returns whether a message is stored, and passes a filter of the reader. */
+  boolean wants(ProgramMessage message) {
+    WireCopy copy = round.stored.get(message);
+    return copy != null && filters().stream().anyMatch(filter -> passes(filter, message, copy));
   }
 
   /**
