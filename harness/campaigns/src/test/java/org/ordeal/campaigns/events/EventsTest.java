@@ -49,6 +49,8 @@ import org.ordeal.reports.summary.SummaryWriter;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Timetable;
 import org.ordeal.verdict.Judge;
+import org.ordeal.verdict.program.ProgramResult;
+import org.ordeal.verdict.program.ProgramResult.Covered;
 
 class EventsTest {
 
@@ -118,6 +120,22 @@ class EventsTest {
     assertThat(partial.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(partial.headline()).isEqualTo("1 of 2 events could not be tested.");
     assertThat(report(true, kept).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldSayWhatThePassOfAProgramCovers() {
+    var covered = Set.of(Covered.CONSUMPTION, Covered.FAILED_SEND);
+    var program = new ProgramResult(List.of(), List.of(), List.of(), List.of(), covered, 0, false);
+    var events = List.of(result(TestEvent.KILL, Verdict.PASS, 0, true));
+    var suite = new SuiteResult(events, List.of(), null, Map.of(TestEvent.KILL, program));
+    var cluster = new TestedCluster("shop", "ordeal test", false, List.of());
+
+    assertThat(new TestReport(cluster, suite, new Fix(Map.of()), List.of(), null).headline())
+        .contains(
+            "Checked in the program: consumption.",
+            "Not checked: processing, accepted keys, unique effects, order, your check",
+            "Happened: failed send.",
+            "Never happened: redelivery, transaction check.");
   }
 
   @Test

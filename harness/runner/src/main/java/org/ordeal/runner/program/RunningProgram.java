@@ -1,5 +1,7 @@
 package org.ordeal.runner.program;
 
+import static java.util.Collections.frequency;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -220,7 +222,16 @@ public final class RunningProgram implements Closeable {
           && one.connections().stream().map(WireSource::server).noneMatch(NodeKind.PROXY::names)) {
         return Optional.of(
             one.describe(
-                "did not send or subscribe through Ordeal's links: it must connect to NAMESRV_ADDR or its nameServer, or with --proxies and --topic to ROCKETMQ_ENDPOINTS"));
+                "did not send or subscribe through Ordeal's links: it must connect to NAMESRV_ADDR"
+                    + " or its nameServer, or with --proxies and --topic to ROCKETMQ_ENDPOINTS"));
+      }
+      // Instances with one NameServer address share their links, and each needs a connection.
+      long sharing = instances(false).stream().filter(any -> any.client.equals(one.client)).count();
+      var servers = one.connections().stream().map(WireSource::server).toList();
+      if (sharing > 1 && servers.stream().allMatch(any -> frequency(servers, any) < sharing)) {
+        return Optional.of(
+            "One of the instances that use %s did not connect."
+                .formatted(one.service.nameServer()));
       }
     }
     return traffic.log.storedNanos.isEmpty()
@@ -228,7 +239,8 @@ public final class RunningProgram implements Closeable {
             instances
                 .getLast()
                 .describe(
-                    "got no SEND_OK: the test needs a producer or samples, and the brokers must accept the messages"))
+                    "got no SEND_OK: the test needs a producer or samples, and the brokers must"
+                        + " accept the messages"))
         : traffic.log.idle(spec.unread()).stream().reduce((one, next) -> one + " " + next);
   }
 
@@ -300,9 +312,7 @@ public final class RunningProgram implements Closeable {
     QueueReading read = settled.reading();
     boolean lasts = settled.result().lasts();
     if (spec.check() != null && read.problems().isEmpty()) {
-      CheckRan ran = check(spec.check(), settled);
-      traffic.log.add(ran);
-      lasts |= ran.exitCode() != 0;
+      lasts |= check(spec.check(), settled).exitCode() != 0;
       read =
           new QueueReading(
               read.begunNanos(),
@@ -339,6 +349,7 @@ public final class RunningProgram implements Closeable {
         settle();
         ran = clock.poll(FLOW, check::get, again -> again.exitCode() <= 0);
       }
+      traffic.log.add(ran);
       instances(true).forEach(one -> one.node.signal("CONT"));
       if (ran.exitCode() <= 0 || pause == CHECK_PAUSES) {
         return ran;

@@ -181,6 +181,40 @@ class WorkVerdictTest {
   }
 
   @Test
+  void shouldNotGuessWhichGroupHasPrintedALine() throws Exception {
+    MessageExt order = wire.send("a");
+    wire.pull(1, order);
+    wire.group = "billing";
+    wire.join();
+    process(order);
+    assertThat(wire.expect(UNKNOWN).unknown()).singleElement().asString().contains("(?<group>");
+  }
+
+  @Test
+  void shouldNeedFinishedWorkAfterTheFault() {
+    wire.events.set(1, new DemandsMade(0, false, false, List.of("orders")));
+    wire.join("one", "CLUSTERING", "paid");
+    wire.send("a", "TAGS", "other");
+    FaultSpan fault = new FaultSpan("kill", wire.nanos, wire.nanos, wire.nanos);
+    wire.send("b", "TAGS", "other");
+    assertThat(wire.judge(fault).unknown()).anyMatch(one -> one.contains("finished no message"));
+  }
+
+  @Test
+  void shouldNotTakeTheLogOfARejectedRequestForWork() throws Exception {
+    wire.events.set(1, new DemandsMade(0, true, false, List.of("audit")));
+    wire.topic = "audit";
+    wire.send("b");
+    accept("b");
+    wire.topic = "orders";
+    process(wire.send("b"));
+    wire.pass(5);
+    wire.topic = "audit";
+    wire.send("rejected");
+    wire.expect(PASS);
+  }
+
+  @Test
   void shouldFindACheckerThatCommitsAfterALostRollback() throws Exception {
     MessageExt half = wire.send("a", "TRAN_MSG", "true");
     decide("a", false);
@@ -372,6 +406,25 @@ class WorkVerdictTest {
     wire.demand(true, true);
     wire.events.add(new CheckRan(wire.nanos + afterNanos, exitCode, ""));
     assertThat(wire.judge().with(wire.found).verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1 0, 1", "0, 0"})
+  void shouldWarnOfACheckThatFailedAtFirst(String exitCodes, int warnings) {
+    wire.demand(true, true);
+    for (String code : exitCodes.split(" ")) {
+      wire.events.add(new CheckRan(wire.nanos + 2, Integer.parseInt(code), ""));
+    }
+    assertThat(wire.expect(PASS).warnings()).hasSize(warnings);
+  }
+
+  @Test
+  void shouldNotFailACheckBeforeTheWorkHasDrained() {
+    wire.demand(true, true);
+    accept("a");
+    wire.settled = false;
+    wire.events.add(new CheckRan(wire.nanos + 2, 1, "a is missing"));
+    wire.expect(UNKNOWN);
   }
 
   @Test

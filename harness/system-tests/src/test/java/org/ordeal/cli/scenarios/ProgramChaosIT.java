@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,11 +104,13 @@ class ProgramChaosIT {
   @Test
   void shouldPassTheFixedProgramAndOneInJava() throws Exception {
     String both =
-        "$0 & $1 -Xmx200m -XX:TieredStopAtLevel=1 -Duser.home=$0.home -cp \"$2\" $3 batch compressed delay transaction tags";
+        "$0 & $1 -Xmx200m -XX:TieredStopAtLevel=1 -Duser.home=$0.home -cp \"$2\" $3 batch"
+            + " compressed delay transaction tags";
     assertThat(
             test(
                 0,
                 "--events=program-stop",
+                services("{'unread': ['tags']}"),
                 "--property=transactionCheckInterval=3000",
                 "--processed=(?<group>\\S*) ?shipped (?<key>\\S+)",
                 "--",
@@ -139,10 +143,10 @@ class ProgramChaosIT {
     String file =
         services(
             """
-    {'samples': '%1$s.samples', 'check': '! sort $ORDEAL_DATA/shipped | uniq -d | grep .',
-     'services': [{'name': 'shop', 'command': ['sh', '%1$s.start'],
-       'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'kill -9 $(cat $ORDEAL_DATA/pid)'}]}
-    """
+            {'samples': '%1$s.samples', 'check': '! sort $ORDEAL_DATA/shipped | uniq -d | grep .',
+             'services': [{'name': 'shop', 'command': ['sh', '%1$s.start'],
+               'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'kill -9 $(cat $ORDEAL_DATA/pid)'}]}
+            """
                 .formatted(shop));
     assertThat(test(1, "--events=program-kill", file)).contains("--check ended with 1");
   }
@@ -156,11 +160,28 @@ class ProgramChaosIT {
     String file =
         services(
             """
-    {'services': [{'name': 'shop', 'command': ['sh', '%s.start'],
-       'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'true'}]}
-    """
+            {'services': [{'name': 'shop', 'command': ['sh', '%s.start'],
+               'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'true'}]}
+            """
                 .formatted(shop));
     assertThat(test(2, "--events=program-kill", file)).contains("did not close");
+  }
+
+  @Test
+  void shouldNotLetOneServiceStandForAnotherWithTheSameAddress() throws Exception {
+    String shop = shop(text -> text.replace("go ship(", "ship("));
+    int port;
+    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    String file =
+        services(
+            """
+            {'services': [{'name': 'shop', 'command': ['%s'], 'nameServer': '127.0.0.1:%d'},
+               {'name': 'billing', 'command': ['sleep', '999'], 'nameServer': '127.0.0.1:%<d'}]}
+            """
+                .formatted(shop, port));
+    assertThat(test(2, "--events=kill", "--recovery=20s", file)).contains("did not connect");
   }
 
   @Test

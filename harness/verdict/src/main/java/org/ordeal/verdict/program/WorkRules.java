@@ -62,7 +62,7 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     var processed = ways.filter(way -> way.stream().anyMatch(ProgramMessage::isFinished));
     processed.flatMap(List::stream).forEach(one -> ends.remove(one.wire.topic()));
     keys.forEach(key -> requireProcessed(key, ends));
-    topics.forEach(this::requireAccepted);
+    topics.forEach((topic, own) -> requireAccepted(topic, own, ends));
     round.covered.add(Covered.ACCEPTED_KEYS);
   }
 
@@ -85,9 +85,8 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     }
   }
 
-  private boolean isDone(ProgramMessage one) {
-    return one.isFinished()
-        || (round.stored.containsKey(one) && messages.demands.unread().contains(one.wire.topic()));
+  private boolean isDone(ProgramMessage one, Set<String> ends) {
+    return one.isFinished() || (round.stored.containsKey(one) && ends.contains(one.wire.topic()));
   }
 
   private String fate(ProgramMessage one) {
@@ -98,11 +97,11 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
   }
 
   /** Checks a topic that has accepted messages. The first message of a key stands for all. */
-  private void requireAccepted(String topic, List<ProgramMessage> accepted) {
+  private void requireAccepted(String topic, List<ProgramMessage> accepted, Set<String> ends) {
     long[] lags = accepted.stream().flatMapToLong(ProgramMessage::lagOfLine).sorted().toArray();
     long doubted = 0;
     for (ProgramMessage one : messages.all) {
-      if (one.accepted != null || !one.wire.topic().equals(topic) || !isNewWork(one)) {
+      if (one.accepted != null || !one.wire.topic().equals(topic) || !isNewWork(one, ends)) {
         continue;
       }
       boolean half = one.send.mode() == SendMode.TRANSACTION;
@@ -123,8 +122,8 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
     }
   }
 
-  private boolean isNewWork(ProgramMessage one) {
-    var same = messages.named(one.key()).stream().filter(this::isDone);
+  private boolean isNewWork(ProgramMessage one, Set<String> ends) {
+    var same = messages.named(one.key()).stream().filter(other -> isDone(other, ends));
     return round.isInRound(one.dueNanos) && same.limit(1).anyMatch(one::equals);
   }
 
@@ -170,17 +169,22 @@ record WorkRules(ProgramCheck round, WireMessages messages) {
 
   /** A shell gives 126 and 127 for a command that it cannot start. */
   private void checkCommand() {
-    var own = round.recent(CheckRan.class).filter(one -> one.nanos() > round.reading.begunNanos());
-    CheckRan ran = own.reduce(new CheckRan(0, -1, ""), (_, later) -> later);
+    long begun = round.reading.begunNanos();
+    var tries = round.recent(CheckRan.class).filter(one -> one.nanos() > begun).toList();
+    CheckRan ran = tries.isEmpty() ? new CheckRan(0, -1, "") : tries.getLast();
+    boolean undrained = !round.openUntil.isEmpty() || (round.awaits && !round.reading.settled());
     String what = "--check ended with %d. %s".formatted(ran.exitCode(), ran.output()).strip();
     round.cover(Covered.YOUR_CHECK, !List.of(-1, 126, 127).contains(ran.exitCode()));
     if (!round.covered.contains(Covered.YOUR_CHECK)) {
       round.gap(("--check gave no answer. " + ran.output()).strip());
-    } else if (ran.exitCode() != 0 && (!round.gone.isEmpty() || !round.openUntil.isEmpty())) {
-      round.gap("Messages are lost or still held back, which may be why " + what);
+    } else if (ran.exitCode() != 0 && (!round.gone.isEmpty() || undrained)) {
+      round.gap("Messages are lost or still under way, which may be why " + what);
     } else if (ran.exitCode() != 0) {
       round.lasts = true; // The database stays wrong.
       round.report(CHECK_FAILED, null, null, what);
+    } else if (tries.size() > 1) {
+      String why = "--check passed only after more traffic, which may have replaced wrong data. ";
+      round.warnings.add((why + tries.getFirst().output()).strip());
     }
   }
 }
