@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -140,6 +141,7 @@ class HostileClientsIT {
           unreadAnswers();
           waitingPulls();
           largeAnswersOfClients();
+          allOffsetsAtOnce();
           growingTables();
           assertServes();
         });
@@ -320,6 +322,30 @@ class HostileClientsIT {
     for (var i = 0; i < 400; i++) {
       socket.write(frame.duplicate());
     }
+    assertServes();
+  }
+
+  /** A row of the table of offsets is much larger in the answer that lists all rows. */
+  private void allOffsetsAtOnce() throws Exception {
+    var names = 340;
+    for (var topic = 0; topic < names; topic++) {
+      assertThat(code(send("", new byte[1]).withField("b", "T" + topic))).isZero();
+    }
+    for (var group = 0; group < names; group++) {
+      var commit =
+          Requests.request(RequestCode.UPDATE_CONSUMER_OFFSET, "queueId", "0", "commitOffset", "1");
+      var answers = new ArrayList<CompletableFuture<Command>>();
+      for (var topic = 0; topic < names; topic++) {
+        var own = commit.withField("consumerGroup", "g" + group).withField("topic", "T" + topic);
+        answers.add(requests.submit(port, own));
+      }
+      answers.forEach(CompletableFuture::join);
+    }
+    var all = Command.request(RequestCode.GET_ALL_CONSUMER_OFFSET);
+    for (var i = 0; i < 8; i++) {
+      dial().write(frame(all));
+    }
+    assertThat(requests.ask(port, all).body()).hasSizeGreaterThan(1_000_000);
     assertServes();
   }
 

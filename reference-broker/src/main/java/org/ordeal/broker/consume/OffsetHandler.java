@@ -131,9 +131,9 @@ record OffsetHandler(BrokerContext node) {
 
   /**
    * ConsumerOffsetSerializeWrapper: {"offsetTable":{"topic@group":{0:12}},
-   * "groupTopicMap":{"group":["topic"]}}.
+   * "groupTopicMap":{"group":["topic"]}}. One at a time, since a full table becomes about 50 MB.
    */
-  Command allConsumerOffsets() {
+  synchronized Command allConsumerOffsets() {
     var body = Bodies.object();
     body.set("dataVersion", node.version(node.replica().consumerOffsetVersion()));
     var table = body.putObject("offsetTable");
