@@ -52,6 +52,7 @@ record BrokerInfoHandler(BrokerContext node) {
     for (var zero : ZEROES) {
       info.put(zero, "0");
     }
+    info.put("putMessageDistributeTime", "null"); // Apache's exporter fails without the key.
     info.put("timerEnqueueTps", "0.0");
     info.put("timerDequeueTps", "0.0");
     info.put("sendThreadPoolQueueCapacity", "10000");
