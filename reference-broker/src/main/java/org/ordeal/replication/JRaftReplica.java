@@ -221,6 +221,11 @@ final class JRaftReplica implements Replica {
   }
 
   @Override
+  public AppendOutcome.@Nullable NotStored refusalOfSends() {
+    return appends.refusalOfSends();
+  }
+
+  @Override
   public CompletableFuture<AppendOutcome> putTopic(TopicConfig topic) {
     return appends.submit(now -> new TableChange.PutTopic(now, topic));
   }
@@ -482,7 +487,7 @@ final class JRaftReplica implements Replica {
   public ReplicaStatus status() {
     var log = store.log();
     var node = group.node();
-    var refusal = appends.refusal();
+    var refusal = refusalOfSends();
     return new ReplicaStatus(
         roles.view(),
         log.firstIndex(),

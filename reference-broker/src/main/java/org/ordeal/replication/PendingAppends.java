@@ -41,7 +41,8 @@ final class PendingAppends {
   private static final long MAX_TABLE_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private static final String HEAP_FULL =
-      "The heap has no room for more topics, queues, groups or offsets: delete some, or raise -Xmx.";
+      "The heap has no room for more topics, queues, groups or offsets: delete some, or raise"
+          + " -Xmx.";
 
   /** Queues with messages; one takes about 1 KiB. */
   private static final long MAX_QUEUES = MAX_TABLE_BYTES >> 10;
@@ -112,20 +113,22 @@ final class PendingAppends {
               ? "No member is known to lead."
               : "Member %s leads, not %s.".formatted(view.leader(), view.self()));
     }
-    var full = fullDisk();
-    return full == null ? null : new AppendOutcome.NotStored(Cause.DISK_FULL, full);
+    return logStorage.waitsForSpace() ? diskFull("full.") : null;
   }
 
-  private @Nullable String fullDisk() {
-    if (logStorage.waitsForSpace()) {
-      return "The disk under %s is full.".formatted(config.commitLogDirectory());
-    }
-    var used = housekeeping.diskUsed();
-    var limit = config.storage().diskRefuseRatio();
-    return used > limit
-        ? "The disk under %s is %.0f%% full; above %.0f%% nothing is stored."
-            .formatted(config.commitLogDirectory(), used * 100, limit * 100)
-        : null;
+  /** See {@link Replica#refusalOfSends}. */
+  AppendOutcome.@Nullable NotStored refusalOfSends() {
+    var refusal = refusal();
+    var used = housekeeping.diskUsed() * 100;
+    var limit = config.storage().diskRefuseRatio() * 100;
+    return refusal == null && used > limit
+        ? diskFull("%.0f%% full; above %.0f%% no new message is stored.".formatted(used, limit))
+        : refusal;
+  }
+
+  private AppendOutcome.NotStored diskFull(String state) {
+    return new AppendOutcome.NotStored(
+        Cause.DISK_FULL, "The disk under %s is %s".formatted(config.commitLogDirectory(), state));
   }
 
   private CompletableFuture<AppendOutcome> submit(ByteBuffer entry, long nowMillis) {

@@ -3,6 +3,7 @@ package org.ordeal.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ordeal.timing.Polling.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,11 @@ import org.ordeal.broker.node.Topics;
 import org.ordeal.nameserver.NameServer;
 import org.ordeal.nameserver.NameServerSettings;
 import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.replication.Replicas;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.timing.ServerClock;
 
@@ -143,5 +149,49 @@ class NothingLeftBehindTest {
       cluster.clock().advance(Duration.ofSeconds(1));
       assertThat(node.replica().maxOffset("t", 0)).isEqualTo(3000);
     }
+  }
+
+  /** A message that waits keeps its segment, so it must move on while sends are refused. */
+  @Test
+  void shouldDeliverAndCommitOnANearlyFullDisk() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=1s\n");
+        var requests = new Requests()) {
+      requests.createTopic(cluster.broker(0), "t", 1);
+      assertThat(requests.send(cluster.broker(0), "t", "a", Map.of("DELAY", "1")).code()).isZero();
+      cluster.stopBroker(0);
+      cluster.startBroker(0, NothingLeftBehindTest::withoutRoomForSends);
+      var replica = cluster.node(0).replica();
+      await().atMost(TIMEOUT).until(() -> replica.role().leads());
+
+      assertThat(requests.send(cluster.broker(0), "t", "b", Map.of()).remark())
+          .contains("no new message is stored");
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () -> {
+                cluster.clock().advance(Duration.ofSeconds(1));
+                return replica.maxOffset("t", 0) == 1;
+              });
+      assertThat(replica.commitOffsets(List.of(new ConsumerOffset("g", "t", 0, 1))).get())
+          .isEqualTo(AppendOutcome.DONE);
+    }
+  }
+
+  private static Replica withoutRoomForSends(ReplicaConfig config) throws IOException {
+    var old = config.storage();
+    var storage =
+        new ReplicaConfig.Storage(
+            old.flush(), old.flushInterval(), old.flushBytes(), old.files(), old.retention(), 1, 0);
+    return Replicas.open(
+        new ReplicaConfig(
+            config.group(),
+            config.self(),
+            config.members(),
+            config.directory(),
+            config.commitLogDirectory(),
+            config.storeHost(),
+            storage,
+            config.electionTimeout(),
+            config.clock()));
   }
 }

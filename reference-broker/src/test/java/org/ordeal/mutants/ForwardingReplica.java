@@ -32,6 +32,11 @@ class ForwardingReplica implements Replica {
   }
 
   @Override
+  public AppendOutcome.@Nullable NotStored refusalOfSends() {
+    return real.refusalOfSends();
+  }
+
+  @Override
   public CompletableFuture<AppendOutcome> putTopic(TopicConfig topic) {
     return real.putTopic(topic);
   }

@@ -77,6 +77,12 @@ public record BrokerContext(
             });
   }
 
+  /** Appends the new messages of a producer, unless {@link Replica#refusalOfSends} forbids it. */
+  public CompletableFuture<AppendOutcome> appendSent(List<MessageDraft> drafts) {
+    var refusal = replica.refusalOfSends();
+    return refusal == null ? append(drafts) : CompletableFuture.completedFuture(refusal);
+  }
+
   public boolean leads() {
     return replica.role().leads();
   }

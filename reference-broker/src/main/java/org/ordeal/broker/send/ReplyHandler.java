@@ -127,7 +127,7 @@ record ReplyHandler(BrokerContext node) {
   private void store(Exchange exchange, MessageDraft draft, @Nullable String failure) {
     int code = failure == null ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR;
     var _ =
-        node.append(List.of(draft))
+        node.appendSent(List.of(draft))
             .thenAccept(
                 outcome -> {
                   var stored =

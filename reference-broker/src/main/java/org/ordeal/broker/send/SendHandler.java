@@ -148,7 +148,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
             ? batch(exchange, header, topic, queueId, body)
             : List.of(draft(exchange, header, topic, queueId, body, properties));
     var _ =
-        node.append(drafts)
+        node.appendSent(drafts)
             .thenAccept(outcome -> answer(exchange, outcome, queueId, properties, body.length));
   }
 

@@ -37,6 +37,12 @@ public interface Replica extends AutoCloseable {
   CompletableFuture<AppendOutcome> append(List<MessageDraft> messages);
 
   /**
+   * Returns why the new messages of producers must be refused now, or null. The last part of the
+   * disk is a reserve for other entries: a message that waits must move on before it can expire.
+   */
+  AppendOutcome.@Nullable NotStored refusalOfSends();
+
+  /**
    * Creates or replaces a topic; on success the {@link #topicVersion()} has moved on each member.
    */
   CompletableFuture<AppendOutcome> putTopic(TopicConfig topic);

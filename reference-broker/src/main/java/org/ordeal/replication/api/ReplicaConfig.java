@@ -52,7 +52,7 @@ public record ReplicaConfig(
    * @param retention segments older than this are deleted ({@code fileReservedTime})
    * @param forcedDeletionRatio above this share of the disk in use the oldest segments are deleted
    *     also before their time ({@code diskSpaceCleanForciblyRatio}), 0 to 1; more than 1 for never
-   * @param diskRefuseRatio above this appends are refused, 0 to 1
+   * @param diskRefuseRatio above this the sends of producers are refused, 0 to 1
    */
   public record Storage(
       Flush flush,
