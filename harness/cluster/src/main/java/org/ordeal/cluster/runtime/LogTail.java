@@ -28,6 +28,9 @@ public final class LogTail {
   private static final int MAX_BYTES = 64 << 10;
   private static final int DEPTH = 4;
 
+  /** Marks the hundreds of lines in which Apache's servers tell how they set up their logs. */
+  private static final String LOGBACK_STATUS = " |-INFO in ";
+
   /** Everything up to the end of the last thread dump, which would displace the log's lines. */
   private static final Pattern THREAD_DUMP =
       Pattern.compile("\\A(?s:.*)\nJNI global refs.*\\s+(Heap\n( .*\n)*)?");
@@ -106,7 +109,7 @@ public final class LogTail {
               .matcher(new String(bytes, StandardCharsets.UTF_8))
               .replaceFirst("")
               .lines()
-              .filter(line -> !line.isBlank())
+              .filter(line -> !line.isBlank() && !line.contains(LOGBACK_STATUS))
               .toList();
       return lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
     } catch (IOException e) {

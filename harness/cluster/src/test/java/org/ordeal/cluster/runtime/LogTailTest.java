@@ -17,4 +17,13 @@ class LogTailTest {
 
     assertThat(LogTail.of(node, 5)).containsExactly("group0 starts", "cannot log in with *******");
   }
+
+  @Test
+  void shouldQuoteTheLogInPlaceOfItsConfiguration(@TempDir Path node) throws IOException {
+    Files.writeString(
+        node.resolve(LogTail.CONSOLE), "09:53:48,118 |-INFO in Logger - attached\n".repeat(9));
+    Files.writeString(Files.createDirectory(node.resolve("logs")).resolve("store.log"), "damaged");
+
+    assertThat(LogTail.of(node, 5)).containsExactly("damaged");
+  }
 }
