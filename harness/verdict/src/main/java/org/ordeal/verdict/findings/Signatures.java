@@ -125,6 +125,10 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
               || 100 * failure.count() <= mostPercent * results.messages().acknowledged())
           && !(keepsSynced && run.info().flush() == Flush.SYNC && results.followerOnly() > 0)
           && (log == null || areDown(logged.toList(), true, failure, run))
+          // Only a defect that ends a broker, or that its last lines show, keeps it from starting.
+          && (log != null
+              || endsBroker()
+              || Collections.disjoint(failure.unrecovered(), run.nodes().lastLogs().keySet()))
           && (trace == null
               || areDown(
                   tracedNodes(run).toList(), disablesBroker() || traceSuffices, failure, run));
@@ -212,9 +216,11 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           .sorted();
     }
 
-    /** A broker that does not answer for a queue has not recovered either. */
+    /**
+     * A broker that does not answer for a queue, whatever its messages, has not recovered either.
+     */
     private boolean disablesBroker() {
-      return endsBroker() || anomalies.contains(AnomalyKind.UNREADABLE);
+      return endsBroker() || (anomalies.contains(AnomalyKind.UNREADABLE) && message == null);
     }
 
     /** Returns whether the defect makes a broker end by itself. */

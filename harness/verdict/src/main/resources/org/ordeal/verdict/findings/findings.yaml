@@ -1514,6 +1514,51 @@
       guarantee: &double-write-zh 同步复制可以避免单点故障，包括磁盘损坏（docs/en/Feature.md 第 4 节）。
       upstream: "#3015 和 #3388 报告了信任 Slave 位点的其他后果。#5579 建议清空不再复制的 Slave。"
 
+- id: truncated-follower
+  title: A DLedger leader that is elected again deletes committed entries on a follower
+  assessment:
+    harm: OUTAGE
+    likelihood: RARE
+    needs: A leader loses its role before it has reached a follower, and is elected again later. The follower is killed while it truncates its log.
+    guarantee: *dledger
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [dledger]}
+  signatures:
+    stores: [broken-log]
+    runs:
+      - anomalies: [not-serving]
+        match: [{observed: process-ended}]
+        beside: damaged-store
+        trace: main - \[BUG]The mappedFile queue's data is damaged.*/dledger-\w+/data/
+        fault: {effects: [ends-process], hits: BROKER, lasts: true}
+  remedy:
+    text: No remedy is known. By the source, the broker starts again if you move away its data files behind the gap. We have not tried that.
+  analysis:
+    effect: The follower deletes all that was committed since the leader's former term, and copies it again. If it is killed meanwhile, every start fails with `check data file order failed`.
+    cause: |-
+      A leader compares its log with that of a follower from `compareIndex` backwards. `EntryDispatcher.changeState` resets this index only if the leader had been appending (line 702 of `DLedgerEntryPusher` in DLedger 0.3.3.4). After an unfinished comparison, the index stays until the broker leads again. The old entry matches, so the leader tells the follower to truncate there. By the source, a crash of the leader can then lose entries that only these two brokers had. We have not seen that.
+
+      `MmapFileList.truncateOffset` deletes the oldest file first. So a kill leaves a gap between the files, which the recovery refuses.
+    seen: Seen once, with files of 1 MiB. The follower truncated at entry 1,446, although 8,569 was committed. It was killed after it had deleted 10 of 12 files.
+    diagram: |
+      Leader-xFollower: compare entry 1446
+      Note over Leader: deposed, and later elected again
+      Leader->>Follower: compare entry 1446
+      Leader->>Follower: truncate behind 1446
+      Note over Follower: killed, and never starts again
+    chinese:
+      title: 再次当选的 DLedger Leader 删除 Follower 上已提交的条目
+      effect: Follower 删除 Leader 上一任期之后提交的全部条目，然后重新复制。如果它在此期间被杀，每次启动都因 `check data file order failed` 而失败。
+      cause: |-
+        Leader 从 `compareIndex` 开始向前比较自己与 Follower 的日志。只有 Leader 此前处于追加状态时，`EntryDispatcher.changeState` 才会重置该索引（DLedger 0.3.3.4 中 `DLedgerEntryPusher` 第 702 行）。一次未完成的比较之后，该索引会保留到这个 Broker 再次成为 Leader。旧条目是一致的，于是 Leader 让 Follower 在那里截断。从源码看，此后 Leader 崩溃会丢失只有这两个 Broker 拥有的条目。我们没有见到这种情况。
+
+        `MmapFileList.truncateOffset` 先删除最旧的文件。因此进程被杀会在文件之间留下空洞，恢复过程会拒绝这样的日志。
+      seen: 出现过一次，文件大小为 1 MiB。已提交到条目 8,569，Follower 却在条目 1,446 处截断。它删除了 12 个文件中的 10 个之后被杀。
+      remedy: 尚无已知对策。从源码看，移走空洞之后的数据文件，Broker 即可再次启动。我们没有尝试过。
+      needs: Leader 在联系上某个 Follower 之前失去角色，之后再次当选。该 Follower 在截断日志时被杀。
+      guarantee: *dledger-zh
+
 - id: early-master
   title: A DLedger broker that is elected at its start gives out used offsets
   assessment:

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
@@ -444,6 +445,32 @@ class RecognitionTest {
 
     assertThat(judged.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(judged.recognition()).singleElement().asString().contains("(deleted-group)");
+  }
+
+  /**
+   * In this run, n1 never starts again. Its log has the trace of early-master, and gets that of
+   * another defect in place of its own. None of them keeps a broker from starting.
+   */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "AdminBroker - join thread[TransactionalMessageCheckService], elapsed time: 60039"
+      })
+  void shouldNotExplainAFailedStartByADefectOfARunningBroker(String trace) throws IOException {
+    Path stored = Path.of("src/test/signatures/truncated-follower");
+    for (String name : List.of("run.json", "stores.json", "history.jsonl.gz")) {
+      Files.copy(stored.resolve(name), directory.resolve(name));
+    }
+    String evidence = Files.readString(stored.resolve("evidence.json"));
+    Files.writeString(
+        directory.resolve("evidence.json"),
+        evidence.replaceAll("main - \\[BUG]The mappedFile[^\"]*", trace));
+
+    assertThat(Judge.of(new RunDirectory(directory)).judge(CheckBudget.standard()).failures())
+        .filteredOn(failure -> !failure.unrecovered().isEmpty())
+        .singleElement()
+        .matches(failure -> failure.known() == null);
   }
 
   /** No run of these is stored: the loss of another run is moved to their circumstances. */
