@@ -166,7 +166,12 @@ final class RuleRows {
             .stream()
             .map(same -> "%s: %s.".formatted(same.getKey(), same.getValue()))
             .collect(joining(" "));
-    return Optional.of("A guarantee was violated. " + kinds).filter(_ -> !kinds.isEmpty());
+    var all = failed.stream().flatMap(run -> run.results().failures().stream());
+    String lead =
+        all.allMatch(one -> one.known() != null)
+            ? "Each failure is known, but the policy does not accept the run; the page says why. "
+            : "A guarantee was violated. ";
+    return Optional.of(lead + kinds).filter(_ -> !kinds.isEmpty());
   }
 
   private static String kindAndCount(Failure failure) {

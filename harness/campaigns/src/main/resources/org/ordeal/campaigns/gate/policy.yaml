@@ -60,7 +60,6 @@ known:
   - {finding: torn-message, anomalies: 10}
   - {finding: forgotten-keys, anomalies: 2000}
   - {finding: early-master, messages: 25, anomalies: 2}
-  - {finding: truncated-follower}
   - {finding: short-queues, messages: 200, anomalies: 400}
   - {finding: other-queues, anomalies: 200}
   - {finding: revived-queue-entries, anomalies: 100}

@@ -71,6 +71,13 @@ class GateSummaryTest {
   }
 
   @Test
+  void shouldSayThatAKnownFailureWasNotAccepted() throws IOException {
+    Summary summary = summary(new FakeRun().lost(9, 1).known("dledger-unsynced"));
+
+    assertThat(summary.rows().getFirst().text()).startsWith("Each failure is known, but");
+  }
+
+  @Test
   void shouldNameAnAcceptedFailureAndNotCallItGreen() throws IOException {
     Summary summary = summary(new FakeRun(), new FakeRun().lost(3, 1).known("dledger-unsynced"));
 
