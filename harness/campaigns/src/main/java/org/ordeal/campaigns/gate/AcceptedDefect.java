@@ -77,11 +77,14 @@ record AcceptedDefect(int line, String defectId, long messages, long anomalies, 
     }
     for (Failure failure : run.results().failures()) {
       long missing = count(failure, LOST, UNREADABLE, GONE_AFTER_RESTART);
-      // The totals of a run count a delayed message that never came as lost or unreadable.
+      // The totals of a run count a held message that never came as lost or unreadable.
       missing +=
           failure.evidence().incidents().stream()
               .filter(
-                  one -> one.kind() == AnomalyKind.NEVER_DELIVERED && one.check().equals("delay"))
+                  one ->
+                      one.kind() == AnomalyKind.NEVER_ASKED
+                          || (one.kind() == AnomalyKind.NEVER_DELIVERED
+                              && one.check().equals("delay")))
               .count();
       own += id(failure).equals(id) ? missing : 0;
       others += id(failure).equals(id) ? 0 : missing;

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.ordeal.history.AnomalyKind.COMMITTED_MISSING;
 import static org.ordeal.history.AnomalyKind.GONE_AFTER_RESTART;
 import static org.ordeal.history.AnomalyKind.LOST;
+import static org.ordeal.history.AnomalyKind.NEVER_ASKED;
 import static org.ordeal.history.AnomalyKind.NEVER_DELIVERED;
 import static org.ordeal.history.AnomalyKind.SKIPPED;
 import static org.ordeal.history.AnomalyKind.UNREADABLE;
@@ -41,7 +42,14 @@ import org.ordeal.verdict.findings.KnownDefects;
  */
 record MessageFacts(Configuration cluster, History history) {
   private static final Set<AnomalyKind> MISSING =
-      Set.of(LOST, UNREADABLE, GONE_AFTER_RESTART, NEVER_DELIVERED, SKIPPED, COMMITTED_MISSING);
+      Set.of(
+          LOST,
+          UNREADABLE,
+          GONE_AFTER_RESTART,
+          NEVER_DELIVERED,
+          SKIPPED,
+          COMMITTED_MISSING,
+          NEVER_ASKED);
 
   /**
    * Returns the number of missing messages without their fact, by the id of their label.

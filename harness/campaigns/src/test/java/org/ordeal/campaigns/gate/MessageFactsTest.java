@@ -51,9 +51,9 @@ class MessageFactsTest {
       delimiter = '|',
       textBlock =
           """
-      evidence.json | n2->n1 | n2->n0
-      run.json | ("brokerSettings"\\W+) | $1haHousekeepingInterval":"60000","
-      """)
+          evidence.json | n2->n1 | n2->n0
+          run.json | ("brokerSettings"\\W+) | $1haHousekeepingInterval":"60000","
+          """)
   void shouldNotAcceptALossOfAMasterThatHadASlaveOrTime(String file, String from, String to)
       throws IOException {
     copy(FINDINGS.resolve("separated-master"));
@@ -261,5 +261,16 @@ class MessageFactsTest {
     assertThat(List.of("refused-timers", "skipped-timers", "early-timers"))
         .map(id -> AcceptedDefect.messages(id, run))
         .containsExactly(1L, 1L, 0L);
+  }
+
+  /** A power loss took a timer and a half message, and a used offset hid another half message. */
+  @Test
+  void shouldChargeAndMeasureHeldMessagesLikePlainOnes() {
+    JudgedRun run = judge(FINDINGS.resolveSibling("signatures/held-messages"));
+
+    assertThat(run.withoutFact()).isEmpty();
+    assertThat(List.of("dledger-unsynced", "early-master", "ignored-recall"))
+        .map(id -> AcceptedDefect.messages(id, run))
+        .containsExactly(2L, 1L, 0L);
   }
 }

@@ -148,11 +148,12 @@ public final class Causes {
               .filter(one -> one.anomaly() != kind && one.count().reason().equals(kind.id()))
               .map(Violation::message)
               .collect(toCollection(HashSet::new));
-      List<Incident> missing = found.getOrDefault(kind, List.of());
+      List<Incident> missing = found.computeIfAbsent(kind, _ -> new ArrayList<>());
       for (Incident one : found.values().stream().flatMap(List::stream).toList()) {
         Anomaly seen = one.anomaly();
-        // A used offset hides only its own message.
-        if (!missing.stream().allMatch(plain -> plain.isIn(Incident.LogPart.SHADOWED))
+        // A fault may take only held messages. A used offset hides only its own message.
+        if ((seen.explanation() != null
+                || !missing.stream().allMatch(plain -> plain.isIn(Incident.LogPart.SHADOWED)))
             && one.toNanos() == Long.MAX_VALUE
             && held.remove(seen.details().message())) {
           var gone =

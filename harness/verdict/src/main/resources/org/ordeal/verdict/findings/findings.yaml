@@ -1581,13 +1581,19 @@
         most: 2
         trace: *elected-at-start
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0}
+      - anomalies: [never-asked] # a half message got the used offset
+        match: [{observed: only-in-log}]
+        beside: damaged-store
+        most: 2
+        trace: *elected-at-start
+        fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0}
   fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
     effect: The first messages after a restart are acknowledged at the offsets of older messages. No broker ever serves them.
     cause: "`DLedgerRoleChangeHandler` waits until the log is dispatched, and only then calls `recoverTopicQueueTable` and makes the broker a master. But a broker that is elected before it has handled any other change of role still has the `brokerRole` of its file, so it takes sends during that wait. It takes their offsets from queues that its recovery has cut (see `short-queues`), and `ConsumeQueue` later skips them as repeated. A clean restart is enough: `recoverTopicQueueTable` (line 90 in 5.5.1) forgets the offset of a send that is not yet dispatched, and the next send gets it again."
-    seen: Seen twice on a busy machine. A clean restart cost the first message of a batch. After a power loss, the wait took 7 s, and 21 messages were never served. The specification below has that event, and was not run.
+    seen: Seen three times. One clean restart cost the first message of a batch, and another a half message. After a power loss, the wait took 7 s, and 21 messages were never served. The specification below has that event, and was not run.
     run:
       system: rocketmq:5.5.1
       cluster: {topology: dledger, flush: async, nameServers: 1}
@@ -1602,7 +1608,7 @@
       title: 启动时即当选的 DLedger Broker 分配已用过的位点
       effect: 重启后最初的消息以旧消息的位点得到确认，任何 Broker 都不会返回它们。
       cause: "`DLedgerRoleChangeHandler` 等待日志分发完毕，然后才调用 `recoverTopicQueueTable` 并把 Broker 切换为 Master。但尚未处理过其他角色变更就当选的 Broker 仍使用配置文件中的 `brokerRole`，因此在等待期间就接受发送。位点取自恢复时被截断的队列（见 `short-queues`），随后 `ConsumeQueue` 把这些消息当作重复项跳过。正常重启也足以触发：`recoverTopicQueueTable`（5.5.1 第 90 行）会忘记尚未分发的消息的位点，下一次发送将再次得到该位点。"
-      seen: 在繁忙的机器上出现过两次。一次正常重启使一个批次的第一条消息无法读取。一次断电之后，等待持续 7 秒，21 条消息始终无法读取。下面的运行规格包含该事件，但尚未运行。
+      seen: 出现过三次。一次正常重启使一个批次的第一条消息无法读取，另一次使一条半消息无法读取。一次断电之后，等待持续 7 秒，21 条消息始终无法读取。下面的运行规格包含该事件，但尚未运行。
       remedy: 尚无已知对策。
       needs: Broker 刚启动就当选，并在成为 Master 之前收到发送请求。
       guarantee: *dledger-zh
