@@ -15,10 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.holds.AckTable.AckCell;
 import org.ordeal.history.holds.AckTable.Waits;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.run.RunSpec;
@@ -145,7 +147,7 @@ final class Regression {
     for (var runs : byCluster(release).entrySet()) {
       Servers cluster = runs.getKey();
       List<JudgedRun> before = earlier.getOrDefault(cluster, List.of());
-      Set<String> bound = Sets.difference(cells(before, Waits.YES), cells(before, Waits.NO));
+      Set<String> bound = Sets.difference(cells(before, AckCell::binds), cells(before, Waits.NO));
       Set<String> lost = Sets.intersection(bound, cells(runs.getValue(), Waits.NO));
       Set<String> untested = Sets.difference(bound, cells(runs.getValue(), Waits.YES));
       Status status = !lost.isEmpty() ? Status.FAIL : untested.isEmpty() ? Status.OK : Status.UNMET;
@@ -177,9 +179,13 @@ final class Regression {
   }
 
   private static Set<String> cells(List<JudgedRun> runs, Waits waits) {
+    return cells(runs, cell -> cell.waits() == waits);
+  }
+
+  private static Set<String> cells(List<JudgedRun> runs, Predicate<AckCell> wanted) {
     return runs.stream()
         .flatMap(run -> run.results().acknowledgements().cells().stream())
-        .filter(cell -> cell.waits() == waits)
+        .filter(wanted)
         .map(cell -> "%s (%s)".formatted(cell.request().describe(), cell.awaited().describe()))
         .collect(toCollection(TreeSet::new));
   }

@@ -216,7 +216,13 @@ final class FakeRun {
         new AckTable(
             List.of(
                 new AckCell(
-                    RequestKind.SEND_BACK, Awaited.OWN_DISK, waits, required, 1, 0, "no FUSE")));
+                    RequestKind.SEND_BACK,
+                    Awaited.OWN_DISK,
+                    waits,
+                    required,
+                    1,
+                    0,
+                    waits == Waits.NOT_TESTED ? "no FUSE" : "")));
     return this;
   }
 

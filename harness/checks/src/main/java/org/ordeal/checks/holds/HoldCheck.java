@@ -59,6 +59,7 @@ public final class HoldCheck {
   private final AnomalyCollector anomalies;
   private final Set<RequestKind> controlled = EnumSet.noneOf(RequestKind.class);
   private final Map<List<?>, Long> held = new HashMap<>();
+  private final Set<List<?>> answered = new HashSet<>();
   private final Map<List<?>, Long> early = new HashMap<>();
 
   /** By hold and node: the last invocation of a send that the node stored within the hold. */
@@ -110,15 +111,20 @@ public final class HoldCheck {
     } else if (op instanceof TrialOp
         && waited(op, active)
         && active.stream().allMatch(HoldInterval::outlastsTimeouts)) {
-      countWait(kind, lacking(op, active), active);
+      countWait(op, kind, active);
     }
   }
 
   /** Where an early OK would not be reported, a wait shows nothing either. */
-  private void countWait(RequestKind kind, Set<Awaited> awaited, List<HoldInterval> active) {
+  private void countWait(Op op, RequestKind kind, List<HoldInterval> active) {
+    Set<Awaited> awaited = lacking(op, active);
     boolean blind = awaited.contains(Awaited.REPLICA_MEMORY) && mayShrink(active);
     if (awaited.size() == 1 && !blind) {
-      held.merge(List.of(kind, awaited.iterator().next()), 1L, Long::sum);
+      List<?> cell = List.of(kind, awaited.iterator().next());
+      held.merge(cell, 1L, Long::sum);
+      if (op.outcome() != OperationType.INVOKE) {
+        answered.add(cell);
+      }
     }
   }
 
@@ -272,7 +278,12 @@ public final class HoldCheck {
         acknowledged > 0
             ? Waits.NO
             : waited > 0 && controlled.contains(kind) ? Waits.YES : Waits.NOT_TESTED;
-    String reason = waits == Waits.NOT_TESTED ? whyUntested(kind, copy, faultDisks) : "";
+    String reason =
+        switch (waits) {
+          case NOT_TESTED -> whyUntested(kind, copy, faultDisks);
+          case YES -> answered.contains(List.of(kind, copy)) ? "" : "no answer ever came";
+          case NO -> "";
+        };
     return new AckCell(kind, copy, waits, rule.requires(kind, copy), waited, acknowledged, reason);
   }
 

@@ -32,7 +32,8 @@ public record AckTable(@JsonValue List<AckCell> cells) {
    * @param required whether the configuration guarantees it, so that {@code NO} is a failure
    * @param held requests that a hold kept from being acknowledged
    * @param early requests that were invoked and acknowledged during one hold
-   * @param reason why it was not tested, as a clause for people; otherwise empty
+   * @param reason why it was not tested, or why a "yes" is weak, as a clause for people; otherwise
+   *     empty
    */
   public record AckCell(
       RequestKind request,
@@ -42,6 +43,14 @@ public record AckTable(@JsonValue List<AckCell> cells) {
       long held,
       long early,
       String reason) {
+
+    /**
+     * Returns whether later builds must wait too. A broker that never answered may say OK after its
+     * timeout in the next run, so its silence binds only where a guarantee forbids that.
+     */
+    public boolean binds() {
+      return waits == Waits.YES && (required || reason.isEmpty());
+    }
 
     /** Returns whether a guarantee did not hold. */
     public boolean violated() {

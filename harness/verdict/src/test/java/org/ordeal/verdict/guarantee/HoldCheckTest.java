@@ -37,6 +37,7 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckRule;
 import org.ordeal.history.holds.AckRule.QuorumKind;
+import org.ordeal.history.holds.AckTable.Waits;
 import org.ordeal.history.holds.Awaited;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.holds.RequestKind;
@@ -167,7 +168,8 @@ class HoldCheckTest {
     "SYNC_MASTER, SYNC, 2, inSyncReplicas=2, SYNCS_HELD:n1, ",
     "SYNC_MASTER, SYNC, 3, inSyncReplicas=2, NODE_HELD:n1, ",
     "SYNC_MASTER, SYNC, 3, inSyncReplicas=3, NODE_HELD:n1, REPLICA_MEMORY",
-    "SYNC_MASTER, SYNC, 3, inSyncReplicas=3 minInSyncReplicas=2 enableSlaveActingMaster=true enableAutoInSyncReplicas=true, NODE_HELD:n1, ",
+    "SYNC_MASTER, SYNC, 3, inSyncReplicas=3 minInSyncReplicas=2 enableSlaveActingMaster=true"
+        + " enableAutoInSyncReplicas=true, NODE_HELD:n1, ",
     "DLEDGER, SYNC, 3, , SYNCS_HELD:n0, ",
     "DLEDGER, SYNC, 3, , SYNCS_HELD:n0 SYNCS_HELD:n2, OWN_DISK",
     "DLEDGER, SYNC, 3, , SYNCS_HELD:n1 SYNCS_HELD:n2, REPLICA_DISK",
@@ -178,7 +180,8 @@ class HoldCheckTest {
     "DLEDGER, SYNC, 5, , NODE_HELD:n1 NODE_HELD:n2, ",
     "DLEDGER, SYNC, 5, , NODE_HELD:n1 NODE_HELD:n2 NODE_HELD:n3, REPLICA_MEMORY",
     "CONTROLLER, SYNC, 3, , LINK_HELD:n0->n1 ALL_IN_SYNC:c, ",
-    "CONTROLLER, SYNC, 3, allAckInSyncStateSet=true, LINK_HELD:n0->n1 ALL_IN_SYNC:c, REPLICA_MEMORY",
+    "CONTROLLER, SYNC, 3, allAckInSyncStateSet=true, LINK_HELD:n0->n1 ALL_IN_SYNC:c,"
+        + " REPLICA_MEMORY",
     "CONTROLLER, SYNC, 3, allAckInSyncStateSet=true, NODE_HELD:n1 NODE_HELD:n2, ",
     "CONTROLLER, SYNC, 3, allAckInSyncStateSet=true minInSyncReplicas=2, NODE_HELD:n1, "
   })
@@ -331,6 +334,28 @@ class HoldCheckTest {
     }
 
     assertThat(check().table(true).cells().getFirst().describe()).isEqualTo(cell);
+  }
+
+  /** DLedger 5.5.0 once left a pop's ack unanswered. In other runs it says OK after 2.5 s. */
+  @ParameterizedTest
+  @CsvSource({"POP_ACK, false, false", "POP_ACK, true, true", "SEND, false, true"})
+  void shouldBindLaterBuildsBySilenceOnlyWhereAGuaranteeDoes(
+      RequestKind kind, boolean answered, boolean binds) {
+    hardened(Topology.SINGLE);
+    stepNanos = 200_000_000;
+    requests(OK, RequestKind.values());
+    hold("SYNCS_HELD:n0");
+    if (answered) {
+      requests(INFO, kind);
+    } else {
+      line(lines.size(), INVOKE, HoldTrial.OPERATION, kind.label());
+    }
+    heal();
+
+    assertThat(check().table(true).cells())
+        .filteredOn(cell -> cell.waits() == Waits.YES)
+        .singleElement()
+        .matches(cell -> cell.binds() == binds);
   }
 
   @Test
