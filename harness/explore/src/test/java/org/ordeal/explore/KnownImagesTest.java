@@ -71,6 +71,9 @@ class KnownImagesTest {
           dledger-torn-body | DLEDGER | UNEXPECTED | commit-log | {"value":"m differs in body"} | LOST dledger-n0/data/000 |
           revived-queue-entries | SINGLE | DAMAGED_STORE | commit-log | {"damage":"wrong-entry"} | |
           new | SINGLE | DAMAGED_STORE | queue | {"damage":"wrong-entry"} | |
+          timer-loop | SINGLE | DOES_NOT_START | | {"logLine":"OutOfMemoryError"} | LOST timerlog/000 |
+          new | SINGLE | DOES_NOT_START | | {"logLine":"OutOfMemoryError"} | LOST commitlog/000 |
+          new | SINGLE | DOES_NOT_START | | {"logLine":"NullPointerException"} | LOST timerlog/000 |
           new | SINGLE | NOT_DURABLE | | {} | |
           new | SINGLE | NOT_FOUND_BY_KEY | index | {} | |
           """)

@@ -254,10 +254,14 @@ public final class FirstPolicy {
   private Servers avoiding(Servers cluster, String... ids) {
     Map<String, String> properties = new TreeMap<>(cluster.properties());
     for (String id : ids) {
-      Map<String, String> remedy = KnownDefects.named(id).orElseThrow().remedy().properties();
+      KnownDefect defect = KnownDefects.named(id).orElseThrow();
+      Map<String, String> remedy = defect.remedy().properties();
       if (defects(cluster).contains(id) && KnownKeys.load().hasAll(traits, remedy)) {
         properties.putAll(remedy);
-        absent.add(id);
+        // Explorations test the default recovery, so their images can still meet the defect.
+        if (defect.signatures().images().isEmpty()) {
+          absent.add(id);
+        }
       }
     }
     return cluster.withProperties(properties);
@@ -267,7 +271,8 @@ public final class FirstPolicy {
   private String write(List<Servers> waiting, List<String> omitted) {
     sections.put(
         "omitted",
-        "light queues; the tiered store; several broker groups; proxies; crash images of replicated brokers; retry topics of over 127 bytes with controllers (long-topic)");
+        "light queues; the tiered store; several broker groups; proxies; crash images of replicated"
+            + " brokers; retry topics of over 127 bytes with controllers (long-topic)");
     sections.putAll("omitted", omitted);
     for (Servers cluster : waiting) {
       String name = "acks-%s-%s".formatted(cluster.topology(), cluster.flush());

@@ -197,7 +197,8 @@ class FirstPolicyTest {
     assertThat(runs(decide(policy, system, "aa11", rule)))
         .extracting(run -> run.cluster().properties().containsKey(remedy))
         .containsOnly(avoided);
-    assertThat(policy.contains("finding: " + id)).isNotEqualTo(avoided);
+    boolean inImages = id.equals("timer-loop"); // Explorations get no remedy.
+    assertThat(policy.contains("finding: " + id)).isEqualTo(!avoided || inImages);
   }
 
   @Test

@@ -763,6 +763,9 @@
     images:
       - anomalies: [damaged-store]
         match: {store: broken-timers}
+      - anomalies: [does-not-start] # the loop filled the heap before the store was checked
+        match: {log: OutOfMemoryError}
+        file: timerlog/\d+
   fact: IN_LOG
   remedy:
     text: From 5.4.0, set timerWheelSnapshotFlush=true beforehand.
