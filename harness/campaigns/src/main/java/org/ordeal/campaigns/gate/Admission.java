@@ -220,7 +220,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
               .distinct()
               .collect(joining(" "));
       String message =
-          "An exploration did not pass: " + (unknown.isEmpty() ? explored.reason() : unknown);
+          "Crash images show a failure: " + (unknown.isEmpty() ? explored.reason() : unknown);
       ruleResults.add(
           decision(new RuleResult(0, Status.KNOWN, message, path.toString()), defects, against));
     }
