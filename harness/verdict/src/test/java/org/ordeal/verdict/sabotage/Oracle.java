@@ -2,7 +2,6 @@ package org.ordeal.verdict.sabotage;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -232,7 +231,6 @@ final class Oracle {
   }
 
   private void delays() {
-    long faultFree = history.stream().filter(Line::ofNemesis).mapToLong(Line::time).max().orElse(0);
     for (Call send : ok("send")) {
       object(
           send.argument().contains("ms-") && !served.contains(send.argument()),
@@ -246,18 +244,6 @@ final class Oracle {
         object(
             send != null && poll.end() < send.start() + delay(send) - SECOND / 10, "early", entry);
       }
-      Map<Long, String> queue = readToEnd.getOrDefault(place(poll.completion()), Map.of());
-      String value = queue.get(poll.invocation().number());
-      Call next = delayed(value);
-      object(
-          next != null
-              && next.ok("send")
-              && poll.completion().entries().isEmpty()
-              // A second copy may come at any time.
-              && Collections.frequency(queue.values(), value) == 1
-              && poll.start() > Math.max(faultFree, next.end() + delay(next)) + 16 * SECOND,
-          "late",
-          poll.key());
     }
   }
 

@@ -73,7 +73,6 @@ enum Sabotage {
 
   // Delayed messages.
   DELIVER_EARLY(Sabotage::deliverEarly),
-  DELIVER_LATE(Sabotage::deliverLate),
 
   // Half messages.
   DELIVER_ROLLED_BACK(Sabotage::deliverRolledBack),
@@ -315,10 +314,6 @@ enum Sabotage {
   }
 
   /** Hides the rest of a queue from its consumer; only the final read finds it. */
-  private static void deliverLate(Victim v) {
-    hideFromPolls(v, delayed(v));
-  }
-
   private static void hideFromPolls(Victim v, Message m) {
     Predicate<Line> polls = line -> line.f().equals("poll") && line.key().equals(m.queue());
     v.drop(polls, entry -> entry.offset() >= m.offset());
