@@ -332,6 +332,8 @@ class HostileClientsIT {
       assertThat(code(send("", new byte[1]).withField("b", "T" + topic))).isZero();
     }
     for (var group = 0; group < names; group++) {
+      var settings = "{'groupName':'g%d'}".formatted(group);
+      assertThat(code(json(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, settings))).isZero();
       var commit =
           Requests.request(RequestCode.UPDATE_CONSUMER_OFFSET, "queueId", "0", "commitOffset", "1");
       var answers = new ArrayList<CompletableFuture<Command>>();
