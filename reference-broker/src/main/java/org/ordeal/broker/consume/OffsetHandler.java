@@ -131,7 +131,7 @@ record OffsetHandler(BrokerContext node) {
 
   /**
    * ConsumerOffsetSerializeWrapper: {"offsetTable":{"topic@group":{0:12}},
-   * "groupTopicMap":{"group":["topic"]}}. One at a time, since a full table becomes about 50 MB.
+   * "groupTopicMap":{"group":["topic"]}}. One at a time, since it takes more heap than the table.
    */
   synchronized Command allConsumerOffsets() {
     var body = Bodies.object();
