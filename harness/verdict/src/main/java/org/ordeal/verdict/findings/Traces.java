@@ -1,15 +1,19 @@
 package org.ordeal.verdict.findings;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,7 +74,8 @@ public final class Traces {
 
   private static List<String> in(Path node, Stream<Pattern> traces) {
     List<Pattern> sought = new ArrayList<>(traces.toList());
-    Set<String> found = new TreeSet<>();
+    Map<Pattern, Set<String>> found = new HashMap<>();
+    sought.forEach(trace -> found.put(trace, new HashSet<>()));
     try (Stream<Path> files = Files.walk(node.resolve("logs"))) {
       for (Path file : files.filter(path -> path.toString().endsWith(".log")).toList()) {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
@@ -78,13 +83,16 @@ public final class Traces {
           lines
               .gather(Gatherers.windowFixed(WINDOW_LINES))
               .flatMap(window -> window.stream().distinct())
-              .forEach(line -> sought.removeIf(trace -> take(trace.matcher(line), found)));
+              .forEach(
+                  line ->
+                      sought.removeIf(
+                          trace -> take(trace.matcher(line), requireNonNull(found.get(trace)))));
         }
       }
     } catch (IOException | UncheckedIOException unreadable) {
       // Its failures then count as new.
     }
-    return List.copyOf(found);
+    return found.values().stream().flatMap(Set::stream).distinct().sorted().toList();
   }
 
   /** Keeps a match, and returns whether the search for this trace is over. */

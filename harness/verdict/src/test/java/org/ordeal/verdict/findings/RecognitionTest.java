@@ -1,5 +1,6 @@
 package org.ordeal.verdict.findings;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -212,6 +214,19 @@ class RecognitionTest {
             .formatted(disk));
 
     assertThat(changedIds()).containsExactly(id);
+  }
+
+  @Test
+  void shouldNotLetAFrequentTraceHideAnother() throws IOException {
+    String recall = "Trying do put delete timer msg UNIQ_KEY=";
+    String retry = "revive error, msg is %RETRY%group ordeal:";
+    Files.createDirectories(directory.resolve("logs"));
+    log(
+        IntStream.range(0, 1500)
+            .mapToObj(i -> retry + i + ":\n")
+            .collect(joining("", "", recall + "a\n" + recall + "b")));
+
+    assertThat(Traces.in(directory)).hasSize(1002).contains(recall + "a", recall + "b");
   }
 
   private void replaceInRun(String text, String other) throws IOException {
