@@ -8,21 +8,33 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.consumer.AckCallback;
+import org.apache.rocketmq.client.consumer.AckResult;
+import org.apache.rocketmq.client.consumer.AckStatus;
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
+import org.apache.rocketmq.client.consumer.PopCallback;
+import org.apache.rocketmq.client.consumer.PopResult;
 import org.apache.rocketmq.client.consumer.PullStatus;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.common.constant.ConsumeInitMode;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.RemotingSysResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.AckMessageRequestHeader;
+import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
@@ -50,6 +62,7 @@ public final class BrokerSpeed {
   private static final long WARM_UP_MILLIS = 50_000;
   private static final long START_MILLIS = 90_000;
   private static final int SEND_MILLIS = 10_000;
+  private static final long INVISIBLE_MILLIS = 60_000;
   static final String TOPIC = "Speed";
 
   /**
@@ -179,6 +192,12 @@ public final class BrokerSpeed {
           flush,
           store + "pull %,d".formatted(messages),
           alternate(sides, side -> pull(side, messages), SLICES));
+      alternate(sides, side -> pop(side, cellMillis), 1);
+      row(
+          topology,
+          flush,
+          store + "pop and ack",
+          alternate(sides, side -> pop(side, cellMillis / SLICES), SLICES));
     }
   }
 
@@ -381,6 +400,71 @@ public final class BrokerSpeed {
           });
     } finally {
       consumer.shutdown();
+    }
+  }
+
+  /** A new group pops batches, and acknowledges each message. Returns the acknowledged ones. */
+  @SuppressWarnings("deprecation") // No consumer class pops and acknowledges on request.
+  private static long pop(Side side, long millis) throws Exception {
+    var client = side.producer.getDefaultMQProducerImpl().getMqClientFactory();
+    var api = client.getMQClientAPIImpl();
+    String broker = side.producer.fetchPublishMessageQueues(PULLED).getFirst().getBrokerName();
+    String address = client.findBrokerAddressInPublish(broker);
+    String group = "pop" + System.nanoTime();
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    return together(
+        QUEUES,
+        queue -> {
+          long acknowledged = 0;
+          while (System.nanoTime() < until) {
+            var pop = new PopMessageRequestHeader();
+            pop.setConsumerGroup(group);
+            pop.setTopic(PULLED);
+            pop.setQueueId(queue);
+            pop.setMaxMsgNums(BATCH);
+            pop.setInvisibleTime(INVISIBLE_MILLIS);
+            pop.setInitMode(ConsumeInitMode.MIN);
+            pop.setBornTime(System.currentTimeMillis());
+            var popped = new Popped();
+            api.popMessageAsync(broker, address, pop, SEND_MILLIS, popped);
+            for (var message : popped.get()) {
+              var ack = new AckMessageRequestHeader();
+              ack.setConsumerGroup(group);
+              ack.setTopic(PULLED);
+              ack.setQueueId(queue);
+              ack.setOffset(message.getQueueOffset());
+              ack.setExtraInfo(message.getProperty(MessageConst.PROPERTY_POP_CK));
+              var acked = new Acked();
+              api.ackMessageAsync(address, SEND_MILLIS, acked, ack);
+              acknowledged += acked.get() ? 1 : 0;
+            }
+          }
+          return acknowledged;
+        });
+  }
+
+  private static final class Popped extends CompletableFuture<List<MessageExt>>
+      implements PopCallback {
+    @Override
+    public void onSuccess(PopResult result) {
+      complete(Objects.requireNonNullElse(result.getMsgFoundList(), List.of()));
+    }
+
+    @Override
+    public void onException(Throwable refusal) {
+      complete(List.of());
+    }
+  }
+
+  private static final class Acked extends CompletableFuture<Boolean> implements AckCallback {
+    @Override
+    public void onSuccess(AckResult result) {
+      complete(result.getStatus() == AckStatus.OK);
+    }
+
+    @Override
+    public void onException(Throwable refusal) {
+      complete(false);
     }
   }
 
