@@ -160,6 +160,8 @@ public record Schedule(
      * A replica that was behind has copied some of the missing messages, and still lacks others.
      */
     REPLICA_CATCHING_UP("a replica that was still catching up"),
+    /** Every follower has a message that the present leader has acknowledged in this round. */
+    REPLICAS_FOLLOW("replicas that had all copied from the present master"),
     /** A queue has unsynced entries for an older file of the log than a busy queue. */
     QUIET_QUEUE("a quiet queue beside a busy one"),
     /** The log ends in the first quarter of a file that was begun in this round. */

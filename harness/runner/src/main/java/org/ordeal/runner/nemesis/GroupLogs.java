@@ -52,6 +52,7 @@ record GroupLogs(
       case REPLICA_CATCHING_UP ->
           followers.stream()
               .anyMatch(node -> !hit.contains(node) && isCatchingUp(node, earlier.missing(node)));
+      case REPLICAS_FOLLOW -> replicasFollow();
       case QUIET_QUEUE -> files().count() > earlier.files().count();
       case ELECTION, SAME_LEADER -> true;
       case FILE_ROLLED -> hasJustRolled();
@@ -113,6 +114,17 @@ record GroupLogs(
     NavigableMap<Path, Long> ends = new TreeMap<>();
     log(leader).values().forEach(place -> ends.merge(place.file(), place.offset(), Math::max));
     return ends.size() > 1 && ends.lastEntry().getValue() < Collections.max(ends.values()) / 4;
+  }
+
+  /**
+   * A deposed leader may still claim to lead, so the newest acknowledgement names the present one.
+   */
+  private boolean replicasFollow() {
+    String present =
+        sends.stream().filter(SendOp::ok).map(SendOp::node).reduce("", (_, next) -> next);
+    return sends.stream()
+        .filter(send -> send.ok() && send.node().equals(present) && has(leader, send))
+        .anyMatch(send -> followers.stream().allMatch(node -> has(node, send)));
   }
 
   private boolean isOnFollower(SendOp send) {

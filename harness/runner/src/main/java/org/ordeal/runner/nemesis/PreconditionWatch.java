@@ -168,7 +168,8 @@ final class PreconditionWatch {
                     case FOLLOWER_AHEAD ->
                         hitLeader && group.followerIsAhead(injection.startNanos());
                     case ELECTION, SAME_LEADER -> false; // see awaitNextLeader
-                    case REPLICA_BEHIND, REPLICA_CATCHING_UP -> ready.contains(precondition);
+                    case REPLICA_BEHIND, REPLICA_CATCHING_UP, REPLICAS_FOLLOW ->
+                        ready.contains(precondition);
                     case QUIET_QUEUE, FILE_ROLLED -> hitLeader && ready.contains(precondition);
                     // A restart is over when its injection is complete.
                     case WORK_DUE ->
