@@ -122,15 +122,6 @@ class KnownImagesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "new-message-fails, NOT_SERVING",
-    "not-as-sent, UNEXPECTED",
-    "timer-lost, NEVER_DELIVERED",
-    "timer-early, EARLY_DELIVERY",
-    "half-lost, COMMITTED_MISSING",
-    "half-exposed, UNCOMMITTED_VISIBLE",
-    "topic-lost, VANISHED",
-    "offset-invented, GROUP_OFFSET_REGRESSION",
-    "offset-rewound, GROUP_OFFSET_REGRESSION",
     "does-not-start, DOES_NOT_START",
     "hangs, HANGS",
     "lost, LOST",

@@ -80,6 +80,7 @@ public enum AnomalyKind {
       "An acknowledged message that a replica serves, but not to the consumer of its tag."),
   NOT_FOUND("A message that a replica serves, but does not find by its id or time."),
   NOT_FOUND_BY_KEY("A message that a replica serves, but does not find by its key."),
+  WRONG_ROUTE("A route that gives a topic other queues or permissions than its leader has."),
   GONE_AFTER_RESTART(
       "A message that a replica served in the final read, and not after the closing restart."),
   FORGOTTEN(
@@ -185,7 +186,8 @@ public enum AnomalyKind {
       case NOT_DURABLE -> check.equals("exposure");
       case DAMAGED_STORE -> check.equals("stores");
       case SKIPPED_BY_TAG -> check.equals("tags");
-      case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART, FORGOTTEN -> check.equals("inspection");
+      case NOT_FOUND, NOT_FOUND_BY_KEY, WRONG_ROUTE, GONE_AFTER_RESTART, FORGOTTEN ->
+          check.equals("inspection");
       case NOT_SERVING, DOES_NOT_START, HANGS, STORED_ELSEWHERE, OTHER -> false;
       case CONFLICTING_MEMBERS, UNPROCESSED, UNFINISHED, UNCONSUMED -> false;
       case DROPPED, UNACCEPTED, REPEATED_EFFECT, OUT_OF_ORDER, CHECK_FAILED -> false;
@@ -197,19 +199,9 @@ public enum AnomalyKind {
     return Arrays.stream(values()).filter(kind -> kind.id.equals(id)).findFirst();
   }
 
-  /** Reads a name, also those that stored explorations have for the same anomalies. */
+  /** Reads a name in a document; that of a plug-in's anomaly is {@link #OTHER}. */
   @JsonCreator
   static AnomalyKind read(String id) {
-    return switch (id) {
-      case "new-message-fails" -> NOT_SERVING;
-      case "not-as-sent" -> UNEXPECTED;
-      case "timer-lost" -> NEVER_DELIVERED;
-      case "timer-early" -> EARLY_DELIVERY;
-      case "half-lost" -> COMMITTED_MISSING;
-      case "half-exposed" -> UNCOMMITTED_VISIBLE;
-      case "topic-lost" -> VANISHED;
-      case "offset-invented", "offset-rewound" -> GROUP_OFFSET_REGRESSION;
-      default -> named(id).orElse(OTHER);
-    };
+    return named(id).orElse(OTHER);
   }
 }

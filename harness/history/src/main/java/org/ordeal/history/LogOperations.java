@@ -62,7 +62,8 @@ public final class LogOperations {
 
   /**
    * Ask a NameServer for the route of every topic, until each leads to the leaders. The error of a
-   * {@code fail} says which one does not, or begins with {@link #UNANSWERED}.
+   * {@code fail} says which one does not, or begins with {@link #UNANSWERED}. The ok value lists
+   * the topics whose routes still had other queues or permissions than their leader; null for none.
    */
   public static final String ROUTES = "routes";
 

@@ -71,9 +71,10 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
       while (process.isOpen()) {
         boolean last = System.nanoTime() > deadline;
         try {
-          problem = missingRoute(address);
-          if (problem == null) {
-            process.ok(node, null);
+          List<String> wrong = new ArrayList<>();
+          problem = missingRoute(address, wrong);
+          if (problem == null && (wrong.isEmpty() || last)) {
+            process.ok(node, wrong.isEmpty() ? null : wrong);
           } else if (last) {
             process.fail(node, null, problem);
           }
@@ -91,8 +92,12 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
     return new ReadResult(answers);
   }
 
-  /** Names a topic of a leader that a NameServer does not route to that group's leader. */
-  private @Nullable String missingRoute(String nameServer)
+  /**
+   * Names a topic of a leader that a NameServer does not route to that group's leader.
+   *
+   * @param wrong gets the topics whose routes have other queues or permissions than the leader
+   */
+  private @Nullable String missingRoute(String nameServer, List<String> wrong)
       throws RemotingException, MQBrokerException, InterruptedException {
     for (String group : cluster.layout().groups()) {
       List<ServingNode> leaders = new ArrayList<>();
@@ -123,8 +128,7 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
                           && queues.getWriteQueueNums() == settings.getWriteQueueNums()
                           && PermName.isWriteable(queues.getPerm())
                               == PermName.isWriteable(settings.getPerm()))) {
-            return "gives the topic %s other queues or permissions than %s does"
-                .formatted(topic, leaders.getFirst().node());
+            wrong.add(topic);
           }
         }
       }

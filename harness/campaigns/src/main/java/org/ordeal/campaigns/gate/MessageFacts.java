@@ -19,6 +19,7 @@ import org.ordeal.checks.explanation.DurableCopies;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
@@ -132,8 +133,14 @@ record MessageFacts(Configuration cluster, History history) {
         .anyMatch(search -> search.found().contains(send.message()));
   }
 
-  /** A master drops a slave after a silence, which may begin one heartbeat before the fault. */
+  /**
+   * A master drops a slave after a silence, which may begin one heartbeat before the fault. During
+   * a transfer of the leadership, the slaves close their links themselves.
+   */
   private boolean wasCutOff(SendOp send, FaultRecord fault) {
+    if (fault.traits().has(Trait.DEPOSES_LEADER)) {
+      return fault.startNanos() <= send.endNanos() && !fault.nodes().contains(send.node());
+    }
     long silence =
         MILLISECONDS.toNanos(
             (long) cluster.number("haHousekeepingInterval", 20_000)

@@ -121,8 +121,13 @@ public final class FinalStateCheck {
       restarted |= nemesis.event() instanceof BrokersRestarted;
     } else if (op.outcome() == OperationType.INVOKE) {
       return;
-    } else if (op instanceof RoutesOp) {
-      answered(op);
+    } else if (op instanceof RoutesOp routes && answered(op)) {
+      for (String topic : routes.wrong()) {
+        String summary =
+            "The route of %s in %s has other queues or permissions than its leader."
+                .formatted(topic, op.node());
+        report(AnomalyKind.WRONG_ROUTE, op, summary, AnomalyDetails.of(topic));
+      }
     } else if (op instanceof LookupOp lookup && answered(op)) {
       lookedUp(lookup);
     } else if (op instanceof TimeLookupOp lookup && answered(op)) {

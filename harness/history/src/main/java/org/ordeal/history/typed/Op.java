@@ -172,8 +172,12 @@ public sealed interface Op extends Recorded {
   /** A request for all topics and consumer groups that a leader knows. */
   record ListNamesOp(OpSpan span, List<String> names) implements Op {}
 
-  /** A request to a NameServer for the route of every topic. */
-  record RoutesOp(OpSpan span) implements Op {}
+  /**
+   * A request to a NameServer for the route of every topic.
+   *
+   * @param wrong the topics whose routes have other queues or permissions than their leader
+   */
+  record RoutesOp(OpSpan span, List<String> wrong) implements Op {}
 
   /** A lookup of a message by a key or an id. A lookup that failed has no path. */
   record LookupOp(OpSpan span, @Nullable Lookup path, String wanted, List<String> found)

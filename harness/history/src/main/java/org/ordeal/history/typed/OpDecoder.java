@@ -128,7 +128,8 @@ final class OpDecoder {
       case MetadataOperations.DELETE -> new NameChangeOp(span, asked.text(), false);
       case MetadataOperations.LIST -> new ListNamesOp(span, result.each(RawValue::text));
       case HoldTrial.OPERATION -> new TrialOp(span, asked.constant(RequestKind.class));
-      case LogOperations.ROUTES -> new RoutesOp(span);
+      case LogOperations.ROUTES ->
+          new RoutesOp(span, result.value == null ? List.of() : result.each(RawValue::text));
       case LogOperations.LOOKUP ->
           ok ? lookup(span, result) : new LookupOp(span, null, "", List.of());
       case LogOperations.IDLE_STATE -> new IdleStateOp(span, ok ? result.texts() : Map.of());

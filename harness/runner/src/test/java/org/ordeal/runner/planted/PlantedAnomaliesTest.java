@@ -70,6 +70,7 @@ class PlantedAnomaliesTest {
           AnomalyKind.SKIPPED_BY_TAG,
           AnomalyKind.NOT_FOUND,
           AnomalyKind.NOT_FOUND_BY_KEY,
+          AnomalyKind.WRONG_ROUTE,
           AnomalyKind.GONE_AFTER_RESTART,
           AnomalyKind.FORGOTTEN);
 

@@ -59,7 +59,7 @@ public record KnownDefect(
     ON_NO_MAJORITY("no majority of the disks had the message"),
     ON_SOME_DISKS("one disk had the message, and another did not"),
     IN_LOG("the log still holds the message"),
-    MASTER_CUT_OFF("the master was cut off from all replicas until its timeout");
+    MASTER_CUT_OFF("the master was deposed, or cut off from all replicas until its timeout");
 
     public final String clause;
 

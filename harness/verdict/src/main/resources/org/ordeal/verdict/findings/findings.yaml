@@ -10,7 +10,7 @@
   assessment:
     harm: LOSS
     likelihood: COMMON
-    needs: A partition separates the master and some producers from the slaves and the controllers for 20 s.
+    needs: A partition separates the master and some producers from the slaves and the controllers for 20 s. Rarely, a planned change of the master suffices.
     guarantee: &all-ack With allAckInSyncStateSet=true, a send succeeds only when every replica of the SyncStateSet has the message, so that it is not lost (docs/en/controller/deploy.md).
     status: UNREPORTED
     upstream: "It probably came with #9897, which changed this method. #5663 states the rule that it breaks."
@@ -22,10 +22,16 @@
         trace: 'Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
         fault: {effects: [cuts-network], hits: FAIL_OVER, afterSeconds: 10}
         message: NEWEST
+      - anomalies: [lost] # the slaves hear of the new master first
+        most: 20
+        trace: '^(?<time>.{23}) ERROR \S+ - Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
+        traceSeconds: -1
+        fault: {effects: [deposes-leader], hits: FAIL_OVER, sinceSeconds: 0}
+        message: NEWEST
       - anomalies: [consumed-then-lost, truncated, inconsistent-offset] # alone, it also delivers at once
         most: 5
         trace: 'Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
-        fault: {effects: [cuts-network, silences], hits: FAIL_OVER, sinceSeconds: 10}
+        fault: {effects: [cuts-network, silences, deposes-leader], hits: FAIL_OVER, sinceSeconds: 10}
   fact: MASTER_CUT_OFF
   remedy:
     text: No setting is known to prevent it. minInSyncReplicas=2 limits the loss to the sends in flight.
@@ -39,7 +45,9 @@
       After 20 s of silence, the master closes its connection to a slave. `AutoSwitchHAService.removeConnection` then asks a controller for a smaller set, but also removes the slave from its own set at once (lines 111 and 112 in 5.5.1). In 5.3.3, the method changed only a copy. When both slaves are removed, `GroupTransferService.doWaitTransfer` sees a set of one, and reports success for every waiting send. minInSyncReplicas does not stop these sends, because it is checked only before a message is appended.
 
       The controllers never got the request, and elect one of the slaves. When the partition ends, the former master truncates the messages that only it has.
-    seen: Seen in 21 of 21 runs of 5.5.0.
+
+      The same happens without a partition when an operator elects another master. The slaves close their connections as soon as they hear of it. If the former master has not yet stepped down, it acknowledges the waiting sends alone.
+    seen: Seen in 21 of 21 runs of 5.5.0. A planned change of the master lost one message in one run of 5.5.1.
     run:
       system: rocketmq:5.5.1
       cluster: {topology: controller, flush: sync, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
@@ -61,10 +69,12 @@
         Slave 静默 20 秒后，Master 关闭与它的连接。`AutoSwitchHAService.removeConnection` 随即向 Controller 申请缩小集合，但同时立即把该 Slave 移出本地集合（5.5.1 的第 111、112 行）。在 5.3.3 中，该方法只修改集合的拷贝。两个 Slave 都被移除后，`GroupTransferService.doWaitTransfer` 发现集合只剩一个成员，便对所有等待中的发送返回成功。minInSyncReplicas 拦不住这些发送，因为它只在追加消息之前检查。
 
         Controller 从未收到申请，于是选出一个 Slave。分区结束后，原 Master 截断只有它才有的消息。
-      seen: 5.5.0 的 21 次运行全部出现。
+
+        没有分区、由运维人员选出另一个 Master 时，也会发生同样的事。Slave 一得知新 Master 就关闭连接。如果原 Master 尚未降级，它会独自确认等待中的发送。
+      seen: 5.5.0 的 21 次运行全部出现。在 5.5.1 的一次运行中，计划内的 Master 切换丢失了一条消息。
       remedy: 尚无已知配置能完全避免。minInSyncReplicas=2 可把损失限制在发送中的消息。
       trial: 设置后，各次运行丢失 1 至 167 条。
-      needs: 网络分区把 Master 和部分生产者与 Slave、Controller 隔开 20 秒。
+      needs: 网络分区把 Master 和部分生产者与 Slave、Controller 隔开 20 秒。少数情况下，计划内的 Master 切换也会触发。
       guarantee: &all-ack-zh allAckInSyncStateSet=true 时，消息复制到 SyncStateSet 的每个副本后才返回成功，因而不会丢失（docs/en/controller/deploy.md）。
       upstream: "很可能由修改了该方法的 #9897 引入。#5663 说明了它所违反的规则。"
       repair: "在 `removeConnection` 中不修改 Master 的本地集合；Controller 同意之后，由 `setSyncStateSet` 修改。这样修改后，该发现的命令运行一次并通过：154 条已确认的消息无一丢失，等待中的发送均告失败。完整的修复还应保留 #9897 的意图：两个 Slave 同时故障时，发给 Controller 的申请应把两者都移除。"
@@ -1255,6 +1265,47 @@
       remedy: 尚无已知对策。
       needs: Master 在回查未决事务时被降级。
 
+- id: stale-route
+  title: A NameServer keeps the outdated queues of a topic
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: Brokers restart within seconds after the queues or permissions of a topic were changed.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [dledger, controller]}
+  signatures:
+    runs:
+      - anomalies: [wrong-route]
+        trace: 'topic changed, (?<message>\S+) OLD'
+        fault: {effects: [ends-process, deposes-leader], hits: BROKER, lasts: true}
+  remedy:
+    text: No setting is known to prevent it. By the source, any change of a topic on the master corrects all routes.
+  analysis:
+    effect: The route has other queues than the master, until the master's topics change again. New consumers do not read the queues that the route lacks.
+    cause: |-
+      `RouteInfoManager.registerBroker` takes the queues from any broker that registers as the master, or with the smallest id of its group. A DLedger broker starts with the id -1 (`BrokerStartup`, line 212 in 5.5.1), so a follower with an old list overwrites the master's queues. A deposed master that registers late does the same.
+
+      The master registers again every 30 s. But `isTopicConfigChanged` compares only the version of that broker's list with the version that it sent before, so the NameServer ignores it.
+    seen: Seen in two runs with DLedger, once with each kind of broker. The route was still wrong after 100 s. The NameServer's source was read in 5.5.0. For controller mode, the deposed master is known from the source only.
+    diagram: |
+      Master->>NameServer: the topic has 3 queues
+      Follower->>NameServer: I have id -1, it has 1 queue
+      Master->>NameServer: my list is unchanged
+      Note over NameServer: keeps 1 queue
+    chinese:
+      title: NameServer 保留 Topic 过时的队列信息
+      effect: 路由中的队列与 Master 不一致，直到 Master 的 Topic 再次变化。新的消费者不会读取路由中缺少的队列。
+      cause: |-
+        任何以 Master 身份或以组内最小 id 注册的 Broker，其队列信息都会被 `RouteInfoManager.registerBroker` 采用。DLedger Broker 启动时的 id 为 -1（5.5.1 中 `BrokerStartup` 第 212 行），因此持有旧列表的 Follower 会覆盖 Master 的队列信息。注册较晚的已降级 Master 也是如此。
+
+        Master 每 30 秒重新注册一次。但 `isTopicConfigChanged` 只把该 Broker 列表的版本与它上次发送的版本比较，所以 NameServer 会忽略这次注册。
+      seen: 在 DLedger 的两次运行中出现，两种 Broker 各一次。100 秒后路由仍然错误。NameServer 的源码阅读的是 5.5.0。Controller 模式下已降级 Master 的情形仅从源码得知。
+      remedy: 尚无已知配置能避免。从源码看，在 Master 上修改任意 Topic 即可纠正所有路由。
+      needs: Topic 的队列或权限修改后数秒内，Broker 重启。
+      upstream: 我们没有查找相关报告。
+
 - id: slow-stop
   title: A master needs over a minute to stop if its slave stops with it
   assessment:
@@ -1386,7 +1437,7 @@
     needs: A master restarts and keeps its epoch, as when the controller restarts at the same time.
     status: UNREPORTED
     upstream: We have not searched for a report.
-  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  releases: {since: 5.5.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [controller]}
   signatures:
     stores: [broken-epochs]
@@ -2454,6 +2505,9 @@
     runs:
       - anomalies: [forgotten]
         match: [{metadata: group-offset}]
+      - anomalies: [group-offset-regression]
+        match: [{observed: idle-progress}]
+        trace: 'JSONException: not support unquoted name.*"groupTopicMap"'
       - anomalies: [group-offset-regression]
         match: [{offset: 0}]
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true}

@@ -201,6 +201,14 @@ class FinalStateCheckTest {
   }
 
   @Test
+  void shouldReportEachRouteWithOtherQueuesThanItsLeader() throws IOException {
+    add(LogOperations.ROUTES, List.of("t", "u"), null);
+
+    assertThat(result().count(AnomalyKind.WRONG_ROUTE)).isEqualTo(2);
+    assertThat(inspection().unrouted()).isEmpty();
+  }
+
+  @Test
   void shouldNameANameServerThatLacksARouteButNotOneThatWasNotHeard() throws IOException {
     add(LogOperations.ROUTES, null, null);
     assertThat(result().verdict()).isEqualTo(Verdict.PASS);
