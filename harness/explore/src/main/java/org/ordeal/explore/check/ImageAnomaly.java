@@ -32,13 +32,14 @@ public record ImageAnomaly(
     EFFECTS.put(AnomalyKind.NOT_SERVING, "a new message is not stored and served");
     EFFECTS.put(AnomalyKind.SKIPPED_BY_TAG, "a tag filter skips an acknowledged message");
     EFFECTS.put(AnomalyKind.UNEXPECTED, "a message is served that was not sent like this");
-    EFFECTS.put(AnomalyKind.NEVER_DELIVERED, "a delayed or popped message is never delivered");
     EFFECTS.put(AnomalyKind.EARLY_DELIVERY, "a delayed message is delivered before its time");
     EFFECTS.put(AnomalyKind.COMMITTED_MISSING, "an acknowledged half message cannot be committed");
     EFFECTS.put(AnomalyKind.UNCOMMITTED_VISIBLE, "an uncommitted half message is delivered");
     EFFECTS.put(AnomalyKind.VANISHED, "a topic is gone whose creation was acknowledged");
     EFFECTS.put(AnomalyKind.GROUP_OFFSET_REGRESSION, "a group's offset is not the committed one");
     EFFECTS.put(AnomalyKind.DAMAGED_STORE, "the recovery leaves damage in the store");
+    // Damage to the timer store is the cause of the timers that it stops, so it comes first.
+    EFFECTS.put(AnomalyKind.NEVER_DELIVERED, "a delayed or popped message is never delivered");
     EFFECTS.put(AnomalyKind.NOT_FOUND_BY_KEY, "an acknowledged message is not found by its key");
     EFFECTS.put(AnomalyKind.NOT_DURABLE, "a message is acknowledged before it is durable");
     EFFECTS.put(AnomalyKind.STORED_ELSEWHERE, "a message is served that was sent after the crash");

@@ -183,6 +183,19 @@ class FailingImagesTest {
   }
 
   @Test
+  void shouldNameTheDamageThatStopsTimers() {
+    ImageAnomaly stopped = new ImageAnomaly(AnomalyKind.NEVER_DELIVERED, "");
+    ImageAnomaly damage = new ImageAnomaly(AnomalyKind.DAMAGED_STORE, "");
+    ImageResult both = new ImageResult(List.of(stopped, damage), Obligations.NONE);
+    FailingImages failures = new FailingImages((_, _) -> both, DEFECTS, () -> false, _ -> {});
+    failures.shown(FakeImage.losing(3), both);
+
+    assertThat(failures.groups())
+        .extracting(kept -> kept.group().anomaly())
+        .containsExactly(damage);
+  }
+
+  @Test
   void shouldLetNoPermittedLossHideABrokenGuarantee() throws Exception {
     ImageAnomaly waived = new ImageAnomaly(AnomalyKind.LOST, true, "", -1, AnomalyDetails.NONE);
     ImageAnomaly broken =
