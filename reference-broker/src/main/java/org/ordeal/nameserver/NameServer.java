@@ -85,11 +85,6 @@ public final class NameServer implements AutoCloseable {
     return server.address();
   }
 
-  /** The number of broker addresses known. */
-  public int brokerCount() {
-    return routes.brokers().stream().mapToInt(each -> each.addresses().size()).sum();
-  }
-
   private void disconnected(Peer peer) {
     for (var address : routes.disconnected(peer)) {
       log.warn("Forgot broker {}: its connection {} ended.", address, peer);

@@ -44,6 +44,7 @@ class ExpiryTest {
                 """
     {"topicConfigSerializeWrapper": {"topicConfigTable": {"a": {}, "b": {}}}}"""
                     .getBytes(StandardCharsets.UTF_8));
+    var route = Command.request(RequestCode.GET_ROUTEINFO_BY_TOPIC, Map.of("topic", "a"));
     try (var server = NameServer.start(NameServerSettings.from(PropertyFile.read(file)), clock);
         var loops = new EventLoops(1);
         var client = new RemotingClient(loops, Limits.DEFAULT, Duration.ofSeconds(20))) {
@@ -51,9 +52,9 @@ class ExpiryTest {
       assertThat(client.ask(address, registration, Duration.ofSeconds(20)).get().code()).isZero();
 
       clock.advance(Duration.ofSeconds(9));
-      assertThat(server.brokerCount()).isOne();
+      assertThat(client.ask(address, route, Duration.ofSeconds(20)).get().code()).isZero();
       clock.advance(Duration.ofSeconds(2));
-      assertThat(server.brokerCount()).isZero();
+      assertThat(client.ask(address, route, Duration.ofSeconds(20)).get().code()).isNotZero();
     }
   }
 }
