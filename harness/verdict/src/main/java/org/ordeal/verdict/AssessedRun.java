@@ -225,10 +225,12 @@ final class AssessedRun {
         exposure.during(span),
         whole ? figures : figures.ofFaults(first, proofs.size()),
         recognizer.logged(part.verdict() == Verdict.FAIL),
-        span.faults().isEmpty()
-            ? Set.of()
-            : PendingWork.at(
-                history, FaultTimeline.of(history).injectedNanos(span.faults().getFirst())));
+        // Faults that spare the leader only prepare the one that hits it.
+        proofs.stream()
+            .min(Comparator.comparing(one -> !one.hitLeader()))
+            .map(one -> FaultTimeline.of(history).injectedNanos(span.faults().get(one.number())))
+            .map(nanos -> PendingWork.at(history, nanos))
+            .orElse(Set.of()));
   }
 
   private String reason(

@@ -272,7 +272,7 @@ public final class FirstPolicy {
     sections.put(
         "omitted",
         "light queues; the tiered store; several broker groups; proxies; crash images of replicated"
-            + " brokers; retry topics of over 127 bytes with controllers (long-topic)");
+            + " brokers; retry topics of over 127 bytes with controllers (long-topic); whether a reset of offsets survives a transition");
     sections.putAll("omitted", omitted);
     for (Servers cluster : waiting) {
       String name = "acks-%s-%s".formatted(cluster.topology(), cluster.flush());

@@ -9,6 +9,7 @@ import static org.ordeal.history.AnomalyKind.NEVER_DELIVERED;
 import static org.ordeal.history.AnomalyKind.SKIPPED;
 import static org.ordeal.history.AnomalyKind.UNREADABLE;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -113,12 +114,16 @@ record MessageFacts(Configuration cluster, History history) {
         && copies.nanos(send.message(), disks) == DurableCopies.NEVER;
   }
 
-  /** Returns the other brokers of the group that acknowledged a send. */
+  /**
+   * Returns the other brokers of the group that acknowledged a send. The send of a half message
+   * names no broker, so only their number is right; all groups have the same size.
+   */
   private List<String> replicas(SendOp send) {
     Map<String, String> groups = FaultTimeline.of(history).roles().groups();
+    String own = send.node().isEmpty() ? Iterables.getFirst(groups.keySet(), "") : send.node();
     return groups.keySet().stream()
-        .filter(node -> !node.equals(send.node()))
-        .filter(node -> Objects.equals(groups.get(node), groups.get(send.node())))
+        .filter(node -> !node.equals(own))
+        .filter(node -> Objects.equals(groups.get(node), groups.get(own)))
         .toList();
   }
 

@@ -62,6 +62,21 @@ class MessageFactsTest {
     assertThat(judge(run).withoutFact()).isEqualTo(Map.of("separated-master", 25L));
   }
 
+  /** In the real run, the master dropped its last slave at 21:18:25, as it acknowledged 18#10. */
+  @ParameterizedTest
+  @CsvSource({"21:18:25, separated-master", "21:18:35, ''"})
+  void shouldAcceptALossAtATransferOnlyIfTheMasterWasAloneThen(String time, String label)
+      throws IOException {
+    copy(FINDINGS.resolveSibling("signatures/planned-transfer"));
+    edit("evidence.json", text -> text.replace("21:18:25", time));
+    JudgedRun judged = judge(run);
+    Failure loss = judged.results().failures().getFirst();
+
+    assertThat(AcceptedDefect.id(loss)).isEqualTo(label);
+    assertThat(loss.anomalies()).as("without the topics that the transfer took").hasSize(1);
+    assertThat(judged.withoutFact()).isEmpty();
+  }
+
   @Test
   void shouldNotAcceptTheOneLostMessageThatADiskHad() throws IOException {
     copy(FINDINGS.resolve("failed-sync"));
@@ -91,6 +106,16 @@ class MessageFactsTest {
     }
 
     assertThat(judge(run).withoutFact()).hasSize(withoutFact);
+  }
+
+  @Test
+  void shouldCountTheDisksOfAMessageWhoseSendNamesNoBroker() throws IOException {
+    copy(FINDINGS.resolveSibling("signatures/controller-restarts"));
+    edit("history.jsonl.gz", text -> text.replaceAll("(\"2208#75\".*),\"node\":\"n2\"", "$1"));
+    JudgedRun judged = judge(run);
+
+    assertThat(labels(judged)).contains("truncated-synced");
+    assertThat(judged.withoutFact()).isEmpty();
   }
 
   @Test

@@ -123,9 +123,7 @@ public final class FinalStateCheck {
       return;
     } else if (op instanceof RoutesOp routes && answered(op)) {
       for (String topic : routes.wrong()) {
-        String summary =
-            "The route of %s in %s has other queues or permissions than its leader."
-                .formatted(topic, op.node());
+        String summary = "%s has a wrong route for the topic %s.".formatted(op.node(), topic);
         report(AnomalyKind.WRONG_ROUTE, op, summary, AnomalyDetails.of(topic));
       }
     } else if (op instanceof LookupOp lookup && answered(op)) {

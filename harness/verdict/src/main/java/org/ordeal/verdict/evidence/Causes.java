@@ -3,6 +3,11 @@ package org.ordeal.verdict.evidence;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toSet;
+import static org.ordeal.history.AnomalyKind.COMMITTED_MISSING;
+import static org.ordeal.history.AnomalyKind.NEVER_ASKED;
+import static org.ordeal.history.AnomalyKind.NEVER_DELIVERED;
+import static org.ordeal.history.AnomalyKind.RESURRECTED;
+import static org.ordeal.history.AnomalyKind.VANISHED;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,6 +51,10 @@ import org.ordeal.verdict.findings.Recognizer;
 public final class Causes {
 
   /** The value that clients record for a message of another queue. */
+  /** These need their own cause: a known loss must not explain all else that its fault took. */
+  private static final Set<AnomalyKind> OWN_LOSSES =
+      Set.of(NEVER_DELIVERED, COMMITTED_MISSING, NEVER_ASKED, VANISHED, RESURRECTED);
+
   private static final Pattern MISPLACED = Pattern.compile("misplaced:(\\S+/\\d+):([\\w#]+)");
 
   private static final Pattern EXCEPTION = Pattern.compile("\\b\\w+(Exception|Error)\\b");
@@ -280,6 +289,7 @@ public final class Causes {
                     && shadowed.contains(one.anomaly().details().otherMessage()))
                 || (one.kind() == AnomalyKind.TRUNCATED && queues.contains(one.anomaly().key()))
                 || (Objects.equals(one.fault(), fault)
+                    && !OWN_LOSSES.contains(one.kind())
                     && (one.anomaly().explanation() != null
                         || one.kind() == AnomalyKind.CONSUMED_THEN_LOST));
     found.forEach(

@@ -287,6 +287,8 @@
       - anomalies: [acknowledged-under-hold]
         match: [{observed: sync-failed}]
         fault: {effects: [fails-syncs], hits: BROKER, fact: dropped-by-failed-sync}
+      - anomalies: [vanished, resurrected] # the file of topics or groups was not synced either
+        fault: {effects: [fails-syncs], hits: LEADER, sinceSeconds: 0}
       - anomalies: [acknowledged-under-hold] # older releases do not even try the sync again
         match: [{observed: sync-failed}]
         repaired: 5.4.0
@@ -394,6 +396,7 @@
         message: TIMER
         match: [{observed: only-in-log}]
         trace: 'Message processing failed after 3 retries.*?ordeal:(?<message>[^:]+):'
+        fault: {effects: [stops-writes, fills-disk, ends-process], hits: LEADER, sinceSeconds: 15}
   fact: IN_LOG
   remedy:
     text: No remedy is known. Keep the default timer store.
@@ -1272,9 +1275,9 @@
     likelihood: RARE
     needs: Brokers restart within seconds after the queues or permissions of a topic were changed.
     status: UNREPORTED
-    upstream: We have not searched for a report.
+    upstream: "#7626 reported that such a follower made all topics read-only. Only that effect was repaired."
   releases: {since: 5.5.0, orEarlier: true, seen: [5.5.1]}
-  configuration: {topologies: [dledger, controller]}
+  configuration: {topologies: [dledger]}
   signatures:
     runs:
       - anomalies: [wrong-route]
@@ -1288,7 +1291,7 @@
       `RouteInfoManager.registerBroker` takes the queues from any broker that registers as the master, or with the smallest id of its group. A DLedger broker starts with the id -1 (`BrokerStartup`, line 212 in 5.5.1), so a follower with an old list overwrites the master's queues. A deposed master that registers late does the same.
 
       The master registers again every 30 s. But `isTopicConfigChanged` compares only the version of that broker's list with the version that it sent before, so the NameServer ignores it.
-    seen: Seen in two runs with DLedger, once with each kind of broker. The route was still wrong after 100 s. The NameServer's source was read in 5.5.0. For controller mode, the deposed master is known from the source only.
+    seen: Seen on three clusters. We traced two of them, one for each kind of broker. The route was still wrong after 100 s. We read the NameServer's source of 5.5.0.
     diagram: |
       Master->>NameServer: the topic has 3 queues
       Follower->>NameServer: I have id -1, it has 1 queue
@@ -1301,10 +1304,10 @@
         任何以 Master 身份或以组内最小 id 注册的 Broker，其队列信息都会被 `RouteInfoManager.registerBroker` 采用。DLedger Broker 启动时的 id 为 -1（5.5.1 中 `BrokerStartup` 第 212 行），因此持有旧列表的 Follower 会覆盖 Master 的队列信息。注册较晚的已降级 Master 也是如此。
 
         Master 每 30 秒重新注册一次。但 `isTopicConfigChanged` 只把该 Broker 列表的版本与它上次发送的版本比较，所以 NameServer 会忽略这次注册。
-      seen: 在 DLedger 的两次运行中出现，两种 Broker 各一次。100 秒后路由仍然错误。NameServer 的源码阅读的是 5.5.0。Controller 模式下已降级 Master 的情形仅从源码得知。
+      seen: 在三个集群上出现过。我们追踪了其中两个，两种 Broker 各一个。100 秒后路由仍然错误。我们阅读的是 5.5.0 的 NameServer 源码。
       remedy: 尚无已知配置能避免。从源码看，在 Master 上修改任意 Topic 即可纠正所有路由。
       needs: Topic 的队列或权限修改后数秒内，Broker 重启。
-      upstream: 我们没有查找相关报告。
+      upstream: "#7626 报告过这样的 Follower 使所有 Topic 变为只读。只有这一后果得到了修复。"
 
 - id: slow-stop
   title: A master needs over a minute to stop if its slave stops with it
