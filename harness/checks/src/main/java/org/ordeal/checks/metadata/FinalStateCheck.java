@@ -121,7 +121,8 @@ public final class FinalStateCheck {
       restarted |= nemesis.event() instanceof BrokersRestarted;
     } else if (op.outcome() == OperationType.INVOKE) {
       return;
-    } else if (op instanceof RoutesOp routes && answered(op)) {
+    } else if (op instanceof RoutesOp routes) {
+      answered(op);
       for (String topic : routes.wrong()) {
         String summary = "%s has a wrong route for the topic %s.".formatted(op.node(), topic);
         report(AnomalyKind.WRONG_ROUTE, op, summary, AnomalyDetails.of(topic));

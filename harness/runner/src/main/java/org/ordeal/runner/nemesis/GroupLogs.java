@@ -120,10 +120,9 @@ record GroupLogs(
    * A deposed leader may still claim to lead, so the newest acknowledgement names the present one.
    */
   private boolean replicasFollow() {
-    String present =
-        sends.stream().filter(SendOp::ok).map(SendOp::node).reduce("", (_, next) -> next);
+    String last = sends.stream().filter(SendOp::ok).map(SendOp::node).reduce("", (_, next) -> next);
     return sends.stream()
-        .filter(send -> send.ok() && send.node().equals(present) && has(leader, send))
+        .filter(send -> send.ok() && send.node().equals(last) && has(leader, send))
         .anyMatch(send -> followers.stream().allMatch(node -> has(node, send)));
   }
 

@@ -287,8 +287,6 @@
       - anomalies: [acknowledged-under-hold]
         match: [{observed: sync-failed}]
         fault: {effects: [fails-syncs], hits: BROKER, fact: dropped-by-failed-sync}
-      - anomalies: [vanished, resurrected] # the file of topics or groups was not synced either
-        fault: {effects: [fails-syncs], hits: LEADER, sinceSeconds: 0}
       - anomalies: [acknowledged-under-hold] # older releases do not even try the sync again
         match: [{observed: sync-failed}]
         repaired: 5.4.0
@@ -1284,7 +1282,7 @@
         trace: 'topic changed, (?<message>\S+) OLD'
         fault: {effects: [ends-process, deposes-leader], hits: BROKER, lasts: true}
   remedy:
-    text: No setting is known to prevent it. By the source, any change of a topic on the master corrects all routes.
+    text: No remedy is known. By the source, any change of a topic on the master corrects all routes.
   analysis:
     effect: The route has other queues than the master, until the master's topics change again. New consumers do not read the queues that the route lacks.
     cause: |-
@@ -1305,7 +1303,7 @@
 
         Master 每 30 秒重新注册一次。但 `isTopicConfigChanged` 只把该 Broker 列表的版本与它上次发送的版本比较，所以 NameServer 会忽略这次注册。
       seen: 在三个集群上出现过。我们追踪了其中两个，两种 Broker 各一个。100 秒后路由仍然错误。我们阅读的是 5.5.0 的 NameServer 源码。
-      remedy: 尚无已知配置能避免。从源码看，在 Master 上修改任意 Topic 即可纠正所有路由。
+      remedy: 尚无已知对策。从源码看，在 Master 上修改任意 Topic 即可纠正所有路由。
       needs: Topic 的队列或权限修改后数秒内，Broker 重启。
       upstream: "#7626 报告过这样的 Follower 使所有 Topic 变为只读。只有这一后果得到了修复。"
 
