@@ -118,11 +118,12 @@ record GroupLogs(
 
   /**
    * A deposed leader may still claim to lead, so the newest acknowledgement names the present one.
+   * That of a half message names no broker.
    */
   private boolean replicasFollow() {
-    String last = sends.stream().filter(SendOp::ok).map(SendOp::node).reduce("", (_, next) -> next);
-    return sends.stream()
-        .filter(send -> send.ok() && send.node().equals(last) && has(leader, send))
+    List<SendOp> plain = sends.stream().filter(send -> send.ok() && !send.held()).toList();
+    return plain.stream()
+        .filter(send -> send.node().equals(plain.getLast().node()) && has(leader, send))
         .anyMatch(send -> followers.stream().allMatch(node -> has(node, send)));
   }
 
