@@ -75,7 +75,7 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
           problem = missingRoute(address, wrong);
           if (problem == null && (wrong.isEmpty() || last)) {
             process.ok(node, wrong.isEmpty() ? null : wrong);
-          } else if (last) {
+          } else if (problem != null && last) {
             process.fail(node, null, problem);
           }
         } catch (RemotingException | MQBrokerException unanswered) {

@@ -50,11 +50,11 @@ import org.ordeal.verdict.findings.Recognizer;
  */
 public final class Causes {
 
-  /** The value that clients record for a message of another queue. */
   /** These need their own cause: a known loss must not explain all else that its fault took. */
   private static final Set<AnomalyKind> OWN_LOSSES =
       Set.of(NEVER_DELIVERED, COMMITTED_MISSING, NEVER_ASKED, VANISHED, RESURRECTED);
 
+  /** The value that clients record for a message of another queue. */
   private static final Pattern MISPLACED = Pattern.compile("misplaced:(\\S+/\\d+):([\\w#]+)");
 
   private static final Pattern EXCEPTION = Pattern.compile("\\b\\w+(Exception|Error)\\b");
