@@ -3,8 +3,6 @@ package org.ordeal.history;
 /** A history file says something that no history can say; the message tells where and what. */
 public final class HistoryFormatException extends RuntimeException {
 
-  private final long line;
-
   /**
    * Makes the exception.
    *
@@ -14,12 +12,5 @@ public final class HistoryFormatException extends RuntimeException {
    */
   public HistoryFormatException(String source, long line, String problem) {
     super(source + ", line " + line + ": " + problem);
-
-    this.line = line;
-  }
-
-  /** Line number, from 1. */
-  public long line() {
-    return line;
   }
 }

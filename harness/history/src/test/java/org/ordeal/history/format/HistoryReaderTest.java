@@ -206,9 +206,8 @@ class HistoryReaderTest {
       })
   void shouldNameTheLineThatIsWrong(String second) {
     assertThatThrownBy(() -> read(SEND + second))
-        .isInstanceOfSatisfying(
-            HistoryFormatException.class, e -> assertThat(e.line()).isEqualTo(2))
-        .hasMessageContaining("test, line 2");
+        .isInstanceOf(HistoryFormatException.class)
+        .hasMessageContaining("test, line 2:");
   }
 
   @Test
