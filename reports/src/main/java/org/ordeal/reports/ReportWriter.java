@@ -26,14 +26,10 @@ public final class ReportWriter {
    * Writes {@code report.html}: what a run found and the evidence for it, as one page that needs
    * nothing else.
    *
+   * @param decoded the history, or null to read it from its file
    * @return the file
    * @throws IOException if the run's documents cannot be read or the page cannot be written
    */
-  public static Path write(Path runDirectory) throws IOException {
-    return write(runDirectory, null);
-  }
-
-  /** Writes the same page without reading the history's file, unless {@code decoded} is null. */
   public static Path write(Path runDirectory, @Nullable HistorySource decoded) throws IOException {
     RunFiles run = RunFiles.read(runDirectory);
     RunPage page = new RunPage(run);

@@ -28,7 +28,7 @@ final class ReportInChromiumIT {
 
   @Test
   void shouldRunUnderItsOwnPolicyWithoutAComplaint() throws Exception {
-    Path page = ReportWriter.write(SampleRun.of(Verdict.FAIL).write(scratch.resolve("run")));
+    Path page = ReportWriter.write(SampleRun.of(Verdict.FAIL).write(scratch.resolve("run")), null);
     String output = Chromium.run(scratch, page, "--dump-dom");
     assertThat(Chromium.console(output)).isEmpty();
     assertThat(output).contains("<html lang=\"en\" class=\"scripted\">");
@@ -37,7 +37,7 @@ final class ReportInChromiumIT {
   @Test
   void shouldTakeHostileStringsForText() throws Exception {
     SampleRun hostile = new SampleRun(Verdict.FAIL, 20, 60, ReportPageTest.HOSTILE);
-    Path page = ReportWriter.write(SampleEvidence.write(hostile, 1, scratch.resolve("run")));
+    Path page = ReportWriter.write(SampleEvidence.write(hostile, 1, scratch.resolve("run")), null);
     String output = Chromium.run(scratch, page, "--dump-dom", "--window-size=1366,1600");
     assertThat(Chromium.console(output)).isEmpty();
     assertThat(output)
@@ -51,7 +51,7 @@ final class ReportInChromiumIT {
         SampleEvidence.write(new SampleRun(Verdict.FAIL, 20, 60, ""), 10, scratch.resolve("run"));
     JsonNode seen =
         play(
-            ReportWriter.write(run),
+            ReportWriter.write(run, null),
             1366,
             """
         const strip = find(".strip").getBoundingClientRect();
@@ -108,7 +108,7 @@ final class ReportInChromiumIT {
     Path run = new SampleRun(Verdict.FAIL, 20, 60, "").write(scratch.resolve("run"));
     JsonNode seen =
         play(
-            ReportWriter.write(run),
+            ReportWriter.write(run, null),
             500,
             """
         find("#tracks").dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight"}));
@@ -132,7 +132,7 @@ final class ReportInChromiumIT {
         SampleEvidence.write(
             new SampleRun(Verdict.FAIL, 20, 3_600, ""), linesPerSecond, scratch.resolve("run"));
     long begin = System.nanoTime();
-    Path page = ReportWriter.write(run);
+    Path page = ReportWriter.write(run, null);
     long millis = (System.nanoTime() - begin) / 1_000_000;
     JsonNode seen =
         play(
@@ -223,7 +223,7 @@ final class ReportInChromiumIT {
 
   @Test
   void shouldShowSomethingInLightAndDark() throws Exception {
-    Path page = ReportWriter.write(SampleRun.of(Verdict.PASS).write(scratch.resolve("run")));
+    Path page = ReportWriter.write(SampleRun.of(Verdict.PASS).write(scratch.resolve("run")), null);
     int light = corner(page, "light.png", "--blink-settings=preferredColorScheme=1");
     int dark = corner(page, "dark.png", "--blink-settings=preferredColorScheme=0");
     assertThat(light & 0xff).isGreaterThan(200);

@@ -37,7 +37,7 @@ final class ReportPageTest {
   }
 
   private static String page(Path run) throws IOException {
-    return Files.readString(ReportWriter.write(run));
+    return Files.readString(ReportWriter.write(run, null));
   }
 
   @ParameterizedTest
@@ -176,11 +176,11 @@ final class ReportPageTest {
     Files.writeString(run.resolve("latency.hlog"), "rubbish,1,2\n");
     assertThat(page(run)).contains("The history could not be read to its end");
     Files.delete(run.resolve("results.json"));
-    assertThatThrownBy(() -> ReportWriter.write(run))
+    assertThatThrownBy(() -> ReportWriter.write(run, null))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("results.json");
     Files.writeString(run.resolve("results.json"), "{\"verdict\":");
-    assertThatThrownBy(() -> ReportWriter.write(run))
+    assertThatThrownBy(() -> ReportWriter.write(run, null))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("corrupt");
   }
@@ -190,7 +190,7 @@ final class ReportPageTest {
     for (Verdict verdict : Verdict.values()) {
       Path run =
           new SampleRun(verdict, 5, 60, HOSTILE).write(scratch.resolve("store/w x/" + verdict));
-      ReportWriter.write(run);
+      ReportWriter.write(run, null);
     }
     Files.createDirectories(scratch.resolve("store/w x/cut"));
     Files.writeString(scratch.resolve("store/w x/cut/run.json"), "{}");

@@ -18,7 +18,7 @@ final class ScreenshotGallery {
           SampleEvidence.write(
               SampleRun.of(verdict), 5, directory.resolve("store/durability/" + name));
       ReportWriter.writeXml(run);
-      Path page = ReportWriter.write(run);
+      Path page = ReportWriter.write(run, null);
       boolean all = verdict == Verdict.FAIL;
       shoot(directory, page, name + "-wide-light", 1400, all ? 4600 : 1500, false);
       if (all) {

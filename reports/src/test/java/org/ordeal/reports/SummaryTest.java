@@ -30,7 +30,7 @@ class SummaryTest {
   /** Returns a summary with a row for each status, and one run in each flush mode. */
   static Summary sample(Path store, String text, RowStatus... statuses) throws IOException {
     Path run = new SampleRun(Verdict.FAIL, 20, 60, "").write(store.resolve("a run"));
-    ReportWriter.write(run);
+    ReportWriter.write(run, null);
     Results results = RunFiles.read(run).results();
     return new Summary(
         text,

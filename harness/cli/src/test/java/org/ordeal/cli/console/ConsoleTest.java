@@ -80,7 +80,7 @@ final class ConsoleTest {
     RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/holds/sync-master"));
     Files.copy(run.file("run.json"), copy.resolve("run.json"));
     Documents.write(copy.resolve("results.json"), Judge.of(run).judge(CheckBudget.standard()));
-    ReportWriter.write(copy);
+    ReportWriter.write(copy, null);
     assertThat(copy.resolve("report.html")).content().contains("OK is sent after", "<b>yes</b>");
   }
 
@@ -95,7 +95,7 @@ final class ConsoleTest {
             List.of(
                 outcome(run, results, false),
                 Files.readString(copy.resolve("results.json")),
-                Files.readString(ReportWriter.write(copy))))
+                Files.readString(ReportWriter.write(copy, null))))
         .allMatch(text -> text.contains("[TIMEOUT_CLEAN_QUEUE]broker busy"));
   }
 

@@ -467,7 +467,7 @@ class WorkVerdictTest {
 
     assertThat(results.violations()).containsExactly("unprocessed");
     assertThat(results.inconclusive()).isEmpty();
-    assertThat(ReportWriter.write(root))
+    assertThat(ReportWriter.write(root, null))
         .content()
         .contains(
             "its client library", "<b>orders -&gt; group shop:", "<code>&lt;oops&gt; swallowed")

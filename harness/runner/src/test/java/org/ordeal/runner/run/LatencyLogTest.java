@@ -142,7 +142,7 @@ class LatencyLogTest {
 
   /** Returns the text of the report's section. */
   private static String page(RunDirectory run) throws IOException {
-    String page = Files.readString(ReportWriter.write(run.path()));
+    String page = Files.readString(ReportWriter.write(run.path(), null));
     int from = page.indexOf("id=\"latency\"");
     return page.substring(from, page.indexOf("</section>", from))
         .replaceAll("<[^>]*>", " ")
