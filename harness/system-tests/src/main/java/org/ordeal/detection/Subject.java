@@ -34,11 +34,6 @@ public record Subject(
     code = Objects.requireNonNullElse(code, new Code(List.of()));
   }
 
-  /** Returns whether the subject is a control, which has no bug. */
-  public boolean control() {
-    return anomalies.isEmpty();
-  }
-
   /**
    * Difference to the reference broker.
    *

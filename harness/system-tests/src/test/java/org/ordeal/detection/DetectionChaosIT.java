@@ -88,7 +88,8 @@ class DetectionChaosIT {
       if (results.verdict() == Verdict.FAIL) {
         assertThat(MutantSystem.reached(run.path())).as("wrong code ran: %s", output).isPositive();
       }
-      shown = subject.control() ? results.verdict() == Verdict.PASS : shows(results, subject);
+      boolean control = subject.anomalies().isEmpty();
+      shown = control ? results.verdict() == Verdict.PASS : shows(results, subject);
     }
 
     assertThat(shown).as("%s", output).isTrue();
