@@ -270,14 +270,10 @@ public final class FuseSession implements AutoCloseable {
   }
 
   /**
-   * Makes the kernel forget the attributes and cached pages of an inode; the same caution holds.
+   * Makes the kernel forget the attributes and cached pages of an inode; the same caution holds. A
+   * length of 0 reaches to the end of the file.
    */
-  public void forgetContent(long inode) {
-    forgetContent(inode, 0, 0);
-  }
-
-  /** A length of 0 reaches to the end of the file. */
-  private void forgetContent(long inode, long offset, long length) {
+  public void forgetContent(long inode, long offset, long length) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment message = arena.allocate(40, 8);
       notification(message, NOTIFY_INVAL_INODE);

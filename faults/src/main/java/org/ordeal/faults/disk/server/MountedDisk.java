@@ -186,13 +186,13 @@ final class MountedDisk {
     inBackground(
         () -> {
           names.forEach(name -> session.forgetName(Volume.ROOT, name));
-          session.forgetContent(Volume.ROOT);
+          session.forgetContent(Volume.ROOT, 0, 0);
         });
   }
 
   /** After damage: makes the kernel read these inodes anew. */
   void forgetContents(List<Long> inodes) {
-    inBackground(() -> inodes.forEach(session::forgetContent));
+    inBackground(() -> inodes.forEach(inode -> session.forgetContent(inode, 0, 0)));
   }
 
   /**
