@@ -1,5 +1,6 @@
 package org.ordeal.runner.load;
 
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,12 +175,10 @@ public final class CommitLogTail {
       return marks;
     }
     Location last = stretches.isEmpty() ? new Location(folder, 0, "") : stretches.getLast().last;
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(this::inLog).sorted().toList()) {
-        if (file.compareTo(last.file()) >= 0) {
-          long from = file.equals(last.file()) ? last.offset() + 1 : 0;
-          StoreSearch.scan(file, from, Long.MAX_VALUE, true, marks::add);
-        }
+    for (Path file : MoreFiles.listFiles(folder).stream().filter(this::inLog).sorted().toList()) {
+      if (file.compareTo(last.file()) >= 0) {
+        long from = file.equals(last.file()) ? last.offset() + 1 : 0;
+        StoreSearch.scan(file, from, Long.MAX_VALUE, true, marks::add);
       }
     }
     readable |= marks.stream().anyMatch(mark -> !mark.value().equals(Request.Probe.VALUE));
