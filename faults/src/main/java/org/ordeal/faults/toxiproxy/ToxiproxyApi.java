@@ -4,14 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.io.Files;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Map;
 import org.ordeal.faults.toxiproxy.RequestBodies.ProxyInput;
 import org.ordeal.faults.toxiproxy.link.Toxic;
@@ -202,15 +201,7 @@ record ToxiproxyApi(ProxyCollection proxies) {
 
   /** A path without empty, {@code .} and {@code ..} parts, as Go's routers want it. */
   private static String clean(String path) {
-    Deque<String> kept = new ArrayDeque<>();
-    for (String part : path.split("/")) {
-      switch (part) {
-        case "", "." -> {}
-        case ".." -> kept.pollLast();
-        default -> kept.add(part);
-      }
-    }
-    String clean = "/" + String.join("/", kept);
+    String clean = Files.simplifyPath("/" + path);
     return path.endsWith("/") && clean.length() > 1 ? clean + "/" : clean;
   }
 }

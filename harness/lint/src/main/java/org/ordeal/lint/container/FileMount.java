@@ -1,7 +1,6 @@
 package org.ordeal.lint.container;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import com.google.common.io.Files;
 import java.util.Optional;
 
 /**
@@ -32,15 +31,7 @@ public record FileMount(String source, String target) {
 
   /** Returns an absolute path of a container without {@code .}, {@code ..} and extra slashes. */
   public static String normalize(String path) {
-    Deque<String> names = new ArrayDeque<>();
-    for (String name : path.split("/")) {
-      switch (name) {
-        case "", "." -> {}
-        case ".." -> names.pollLast();
-        default -> names.add(name);
-      }
-    }
-    return "/" + String.join("/", names);
+    return Files.simplifyPath("/" + path);
   }
 
   /** Finds the source of a path in the container; it is empty where the files are not known. */
