@@ -3,6 +3,7 @@ package org.ordeal.faults.disk;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -28,6 +29,7 @@ public final class MessageRecords {
   public static final int MAX_BYTES = 8 << 20;
 
   private static final int MIN_BYTES = 91;
+  private static final byte[] ZEROS = new byte[2 << 20];
   private static final int MAGIC = 0xDAA320A7;
   private static final int MAGIC_OF_LONG_TOPIC = 0xDAA320AB;
 
@@ -46,7 +48,9 @@ public final class MessageRecords {
   public static List<Integer> starts(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     List<Integer> starts = new ArrayList<>();
-    for (int at = 0; at + HEADER_BYTES <= bytes.length; at++) {
+    // Finds leading zeros quickly. Each snapshot of Apache's timer wheel has 37 MB of them.
+    int zeros = Arrays.mismatch(bytes, ZEROS);
+    for (int at = Math.max(0, zeros - Integer.BYTES); at + HEADER_BYTES <= bytes.length; at++) {
       if (bytes[at + 4] == (byte) (MAGIC >> 24)
           && isMagic(in.getInt(at + 4))
           && size(bytes, at) >= MIN_BYTES

@@ -91,6 +91,14 @@ class DurabilityLogTest {
         .containsExactly("a", "b");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 5, 3 * PAGE})
+  void shouldFindARecordBehindZeros(int zeros) throws IOException {
+    byte[] bytes = ByteBuffer.allocate(zeros + 200).put(zeros, record("a", 200)).array();
+
+    assertThat(stored((disk, log) -> synced(disk, log, 0, bytes))).containsExactly("a");
+  }
+
   /** The page ends in the size, the magic number, the body, the key, or behind the key. */
   @ParameterizedTest
   @ValueSource(ints = {3, 6, 100, 49_980, 49_999})
