@@ -2,10 +2,13 @@ package org.ordeal.checks.availability;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.NavigableSet;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.ordeal.checks.explanation.TimeSpans;
+import org.ordeal.history.ClusterEvent.LoadPaused;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Results.Unavailability.Window;
 import org.ordeal.history.typed.History;
@@ -21,6 +24,8 @@ import org.ordeal.history.typed.Op;
  * recovery time (RTO) that a client saw. One refused send among others that succeed makes a window
  * of some milliseconds, which is what it was. The cluster as a whole, key {@code "*"}, is
  * unavailable while no queue can be written.
+ *
+ * <p>A pause of the load is no outage: it closes a window, unless sends still fail after the pause.
  *
  * @param unavailability the cluster first, then each queue by key
  */
@@ -41,17 +46,22 @@ public record Availability(List<Unavailability> unavailability) {
   private static Availability measure(History history) {
     List<Op> writes = history.all(Op.class).filter(Op::isWrite).toList();
     long endOfLoad = writes.stream().mapToLong(Op::endNanos).max().orElse(0);
-    List<Unavailability> found = new ArrayList<>(List.of(measure("*", writes, endOfLoad)));
+    NavigableSet<Long> pauses = new TreeSet<>();
+    history.events().stream()
+        .filter(op -> new LoadPaused(true).equals(op.event()))
+        .forEach(op -> pauses.add(op.endNanos()));
+    List<Unavailability> found = new ArrayList<>(List.of(measure("*", writes, pauses, endOfLoad)));
     // A register is queue/register, and only the queue is there for the whole load.
     new TreeMap<>(writes.stream().collect(Collectors.groupingBy(op -> op.key().split("/", 2)[0])))
-        .forEach((queue, own) -> found.add(measure(queue, own, endOfLoad)));
+        .forEach((queue, own) -> found.add(measure(queue, own, pauses, endOfLoad)));
     return new Availability(found);
   }
 
   /** Measures some writes, which are in the order of their ends. */
-  private static Unavailability measure(String key, List<Op> writes, long endOfLoad) {
+  private static Unavailability measure(
+      String key, List<Op> writes, NavigableSet<Long> pauses, long endOfLoad) {
     TimeSpans outages = new TimeSpans();
-    PriorityQueue<Long> failed = new PriorityQueue<>();
+    NavigableSet<Long> failed = new TreeSet<>();
     writes.stream().filter(op -> !op.ok()).forEach(op -> failed.add(op.startNanos()));
     long lastEnded = Long.MIN_VALUE;
     for (Op success : writes.stream().filter(Op::ok).toList()) {
@@ -60,8 +70,11 @@ public record Availability(List<Unavailability> unavailability) {
       if (lastEnded - waited >= MIN_HANG_NANOS) {
         outages.add(waited, lastEnded);
       }
-      while (!failed.isEmpty() && failed.element() < success.startNanos()) {
-        outages.add(failed.remove(), lastEnded);
+      SortedSet<Long> before = failed.headSet(success.startNanos());
+      if (!before.isEmpty()) {
+        SortedSet<Long> paused = pauses.subSet(before.last(), success.startNanos());
+        outages.add(before.first(), paused.isEmpty() ? lastEnded : paused.first());
+        before.clear();
       }
     }
     failed.forEach(since -> outages.add(since, endOfLoad));

@@ -3,10 +3,12 @@ package org.ordeal.checks.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.availability.AvailabilityCheck;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 
@@ -47,6 +49,32 @@ class AvailabilityTest {
     assertThat(Availability.of(dead.source()).unavailability().getFirst().windows())
         .extracting(Unavailability.Window::unended)
         .containsExactly(false, true);
+  }
+
+  private static LogHistory failedBeforeAPause() {
+    return new LogHistory()
+        .at(100)
+        .sendFails("1.0")
+        .at(300)
+        .nemesis(OperationType.INFO, "load-paused", Map.of())
+        .at(60_000)
+        .nemesis(OperationType.INFO, "load-resumed", Map.of());
+  }
+
+  @Test
+  void shouldNotCountAPauseOfTheLoad() throws IOException {
+    LogHistory history = failedBeforeAPause().sent("1.1", 0);
+
+    assertThat(Availability.of(history.source()).unavailability())
+        .allSatisfy(u -> assertThat(u.longestMillis()).isEqualTo(200));
+  }
+
+  @Test
+  void shouldCountAPauseAfterWhichSendsStillFail() throws IOException {
+    LogHistory history = failedBeforeAPause().sendFails("1.1").at(61_000).sent("1.2", 0);
+
+    assertThat(Availability.of(history.source()).unavailability())
+        .allSatisfy(u -> assertThat(u.longestMillis()).isGreaterThan(60_000));
   }
 
   /** A stalled disk makes sends wait, and lets them succeed before their time is over. */
