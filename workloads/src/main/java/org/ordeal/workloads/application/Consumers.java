@@ -44,6 +44,9 @@ public final class Consumers implements AutoCloseable {
   private static final long PAUSE_MILLIS = 250;
   private static final long STAY_MILLIS = 4_000;
 
+  /** Pause between two resets: so short that each fault under load meets a recent reset. */
+  private static final long RESET_MILLIS = 6_000;
+
   /** Distance by which a reset goes back. */
   private static final long REWIND_MILLIS = 4_000;
 
@@ -132,9 +135,10 @@ public final class Consumers implements AutoCloseable {
       }
     }
     while (resets && !consuming.contains(subscription) && pause(PAUSE_MILLIS)) {}
-    for (int turn = 0; pause(resets && turn > 0 ? 3 * STAY_MILLIS : STAY_MILLIS); turn++) {
-      if (turn > 0 && !loaded.getAsBoolean()) {
-        continue;
+    for (int turn = 0; pause(resets && turn > 0 ? RESET_MILLIS : STAY_MILLIS); turn++) {
+      while (turn > 0 && !loaded.getAsBoolean() && pause(PAUSE_MILLIS)) {}
+      if (closed.getCount() == 0) {
+        break;
       }
       if (resets) {
         leave(subscription, member);
@@ -275,7 +279,7 @@ public final class Consumers implements AutoCloseable {
     // A time of 0 gives the message back at once.
     long millis =
         choice == 0 && MessageVariant.MANY_KEYS.marks(message.value()) ? 0 : Groups.BUFFERED_MILLIS;
-    if ((choice == 0 || choice == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
+    if (choice % 3 == 0 && groups.features().contains(Feature.INVISIBLE_TIME)) {
       List<Object> asked = List.of(message.value(), millis);
       process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);
       popped.hide(millis);

@@ -11,7 +11,10 @@ import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.HideOp;
+import org.ordeal.history.typed.Op.JoinOp;
+import org.ordeal.history.typed.Op.LeaveOp;
 import org.ordeal.history.typed.Op.NameChangeOp;
+import org.ordeal.history.typed.Op.ResetOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.history.typed.Sighting;
@@ -21,7 +24,8 @@ import org.ordeal.history.typed.Sighting;
  *
  * <p>A delay, a recall, a transaction, a retry or an invisible time is pending until it ends. A
  * group has work from the send of a message until it gets it. Other writes, and the progress of a
- * group, are pending for 10 s, the interval in which Apache's brokers store and copy them. For one
+ * group, are pending for 10 s, the interval in which Apache's brokers store and copy them. So are a
+ * reset and a change of a group's members; the deliveries of those two groups do not count. For one
  * thread.
  */
 public final class PendingWork {
@@ -42,7 +46,11 @@ public final class PendingWork {
     history.ok(SendOp.class).forEach(work::sent);
     history.ok(CommitOp.class).forEach(op -> work.written(Feature.OFFSETS, op));
     history.ok(NameChangeOp.class).forEach(op -> work.written(Feature.CHURN, op));
-    for (Feature feature : Feature.values()) {
+    history.ok(ResetOp.class).forEach(op -> work.written(Feature.RESETS, op));
+    Stream.concat(history.ok(JoinOp.class), history.ok(LeaveOp.class))
+        .filter(op -> op.key().equals(Feature.REBALANCING.group()))
+        .forEach(op -> work.written(Feature.REBALANCING, op));
+    for (Feature feature : EnumSet.complementOf(EnumSet.of(Feature.RESETS, Feature.REBALANCING))) {
       Stream.ofNullable(GroupModel.ofAll(history).groups.get(feature.group()))
           .forEach(group -> work.consumed(feature, group));
     }

@@ -79,6 +79,28 @@ class PendingWorkTest {
   }
 
   @Test
+  void shouldCountResetsOnlyAfterAReset() throws IOException {
+    joinAndSend(Feature.RESETS, ConsumerKind.PUSH);
+    done("consume", List.of(0L, "a"));
+    script.at(5_000).on(Feature.RESETS.group());
+    done("reset", 4_000L);
+
+    assertThat(at(4_000)).doesNotContain(Feature.RESETS);
+    assertThat(at(14_000)).containsExactly(Feature.RESETS);
+    assertThat(at(16_000)).isEmpty();
+  }
+
+  @Test
+  void shouldCountRebalancingOnlyAfterAChangeOfMembers() throws IOException {
+    joinAndSend(Feature.REBALANCING, ConsumerKind.PUSH);
+    script.at(20_000);
+    done("consume", List.of(0L, "a"));
+
+    assertThat(at(5_000)).contains(Feature.REBALANCING);
+    assertThat(at(21_000)).isEmpty();
+  }
+
+  @Test
   void shouldCountAChangedInvisibleTimeUntilItEnds() throws IOException {
     joinAndSend(Feature.POP, ConsumerKind.POP);
     script.invoke(7, "pop", 3_000L).ok(7, List.of(List.of(0L, "a"))).at(2_000);
