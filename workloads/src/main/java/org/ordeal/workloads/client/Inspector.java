@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.apache.commons.lang3.math.NumberUtils;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LogOperations.Lookup;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.workloads.client.BrokerWire.Pulled;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Leadership;
@@ -51,6 +53,9 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
   private static final long RETRY_MILLIS = 200;
   private static final int TRIES = 4;
 
+  /** Apache's brokers register no more often, whatever their setting. */
+  private static final long MIN_REGISTRATION_MILLIS = 10_000;
+
   /** Time that a broker's index may lag behind its queues, which hold still. */
   private static final long INDEX_LAG_NANOS = 3_000_000_000L;
 
@@ -68,18 +73,21 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
       String node = ClientEnvironment.nodeAt(address);
       process.invoke(LogOperations.ROUTES, null, node, null);
       String problem = null;
+      long wrongSince = System.nanoTime();
       while (process.isOpen()) {
         boolean last = System.nanoTime() > deadline;
         try {
           List<String> wrong = new ArrayList<>();
           problem = missingRoute(address, wrong);
-          if (problem == null && (wrong.isEmpty() || last)) {
+          wrongSince = problem == null ? wrongSince : System.nanoTime();
+          if (problem == null && (wrong.isEmpty() || last || haveRegistered(wrongSince))) {
             process.ok(node, wrong.isEmpty() ? null : wrong);
           } else if (problem != null && last) {
             process.fail(node, null, problem);
           }
         } catch (RemotingException | MQBrokerException unanswered) {
           problem = Outcomes.text(unanswered);
+          wrongSince = System.nanoTime();
           if (last) {
             process.fail(node, null, LogOperations.UNANSWERED + problem);
           }
@@ -90,6 +98,18 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
       answers.add(new NodeRead(node, outcome, problem));
     }
     return new ReadResult(answers);
+  }
+
+  /** Returns whether each broker has had two periods of registration to correct its routes. */
+  private boolean haveRegistered(long sinceNanos)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    long millis = MIN_REGISTRATION_MILLIS;
+    for (ServingNode node : cluster.nodes()) {
+      Properties settings = wire.brokerConfig(node.address(), REQUEST_MILLIS);
+      String period = settings.getProperty(HarnessSetting.REGISTRATION_PERIOD.key(), "");
+      millis = Math.max(millis, NumberUtils.toLong(period, cluster.timeoutMillis()));
+    }
+    return System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(2 * millis);
   }
 
   /**

@@ -139,7 +139,7 @@ class SenderIT {
     return "127.0.0.1:" + server.localListenPort();
   }
 
-  private static NettyServerConfig loopback() {
+  static NettyServerConfig loopback() {
     NettyServerConfig config = new NettyServerConfig();
     config.setBindAddress("127.0.0.1");
     config.setListenPort(0);
