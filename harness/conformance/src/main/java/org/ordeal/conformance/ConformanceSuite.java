@@ -208,6 +208,8 @@ public record ConformanceSuite(List<Area> areas, int seed) {
     List<Area> apart =
         areas.stream()
             .filter(area -> !area.restarts().isEmpty() && !disjoint(area.cases(), cases))
+            .sorted(
+                Comparator.comparing(area -> -area.cases().size())) // The largest takes longest.
             .toList();
     List<ConformanceCase> shared = new ArrayList<>(cases);
     apart.forEach(area -> shared.removeAll(area.cases()));
