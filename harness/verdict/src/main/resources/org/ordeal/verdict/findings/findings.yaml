@@ -349,6 +349,7 @@
         match: [{stage: retry}, {stage: first-delivery}]
         most: 200
         trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
+        fault: {effects: [ends-process, silences, cuts-network, deposes-leader, stops-writes, fills-disk, stalls-syncs, fails-syncs], hits: BROKER}
   fact: IN_LOG
   remedy:
     text: No remedy is proven. With minInSyncReplicas=2, never stop both slaves at once.
