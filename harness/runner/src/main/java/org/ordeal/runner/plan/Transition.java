@@ -98,7 +98,7 @@ public enum Transition implements Labeled {
   /** Returns the rounds in which a new cluster takes some transitions. */
   public static List<Transition> series(Servers cluster, List<Transition> wanted) {
     List<Transition> all = Arrays.asList(values());
-    if (cluster.topology() != Topology.DLEDGER && !cluster.settings().containsKey("storeType")) {
+    if (!cluster.settings().containsKey("storeType")) {
       // A power loss soon after a kill meets the defect unsynced-queues.
       Collections.swap(all, all.indexOf(RESTART), all.indexOf(KILL));
     }

@@ -124,6 +124,14 @@ class TransitionTest {
     assertThat(Transition.series(cluster, List.of(Transition.KILL))).hasSize(1);
   }
 
+  @Test
+  void shouldRestartCleanlyBetweenAKillAndAPowerLoss() {
+    for (Topology topology : Topology.values()) {
+      assertThat(Transition.series(Servers.of(topology, Flush.SYNC), List.of(Transition.values())))
+          .endsWith(Transition.KILL, Transition.RESTART, Transition.POWER_LOSS);
+    }
+  }
+
   private static RunPlan plan(Servers cluster, List<Transition> transitions) {
     var rounds = transitions.stream().map(one -> one.round(cluster, BASELINE)).toList();
     FaultScript script = new FaultScript(null, null, List.of(), rounds);
