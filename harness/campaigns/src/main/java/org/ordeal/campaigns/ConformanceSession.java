@@ -3,7 +3,6 @@ package org.ordeal.campaigns;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,12 +43,6 @@ public record ConformanceSession(
   /** An action on a broker. */
   public interface TargetAction<T> {
     T with(Target target) throws InterruptedException;
-  }
-
-  /** Returns a new directory for one result, named by the present time. */
-  public static Path directoryIn(Path parent) {
-    return parent.resolve(
-        Instant.now().truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
   }
 
   /** Returns {@link #build(String, Map)} for a system that is started; otherwise nothing. */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,8 +186,10 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     return session(name).compare(tested().possible(suite), directory(), _ -> {});
   }
 
+  /** Returns a new directory for one result, named by the present time. */
   Path directory() {
-    return ConformanceSession.directoryIn(store.directory("conformance"));
+    String now = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
+    return store.directory("conformance").resolve(now.replaceAll("[-:Z]", ""));
   }
 
   ConformanceSuite suite() {
