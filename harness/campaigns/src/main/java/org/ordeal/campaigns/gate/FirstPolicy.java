@@ -118,7 +118,7 @@ public final class FirstPolicy {
     }
     clusters.removeIf(cluster -> !has(system, cluster));
     FirstPolicy policy = new FirstPolicy(system, clusters);
-    clusters.replaceAll(one -> policy.avoiding(one, "short-queues"));
+    clusters.replaceAll(one -> policy.avoiding(one, DEFAULT, "short-queues"));
     policy.addProfiles(only == null);
     List<Servers> waiting = new ArrayList<>();
     for (Topology topology : List.of(SYNC_MASTER, DLEDGER, CONTROLLER)) {
@@ -162,10 +162,9 @@ public final class FirstPolicy {
       boolean daily = cluster.topology() != ASYNC_MASTER;
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == DEFAULT;
-        transitions(
-            avoiding(profile == DEFAULT ? alone : cluster, "timer-loop", "dropped-timers"),
-            profile,
-            daily ? 2 : NIGHTLY);
+        Servers plain = profile == DEFAULT ? alone : cluster;
+        var remedied = avoiding(plain, profile, "timer-loop", "dropped-timers", "pooled-commits");
+        transitions(remedied, profile, daily ? 2 : NIGHTLY);
         daily = false;
       }
     }
@@ -179,11 +178,8 @@ public final class FirstPolicy {
     if (dledger && !defaults.containsKey("properties")) {
       own.put("sendMessageThreadPoolNums", "16"); // As Apache's conf/dledger; retries block them.
     }
-    Map<String, String> all = new TreeMap<>(profile.properties(traits, cluster.topology()));
-    all.putAll(own);
-    all.putIfAbsent("recallMessageEnable", "true"); // The load turns it on.
-    defects.addAll(defects(cluster.withProperties(all)));
-    if (defects(cluster.withProperties(all)).contains("stays-full")) {
+    defects.addAll(defects(cluster, profile));
+    if (defects(cluster, profile).contains("stays-full")) {
       own.putIfAbsent(Configuration.RESERVED_HOURS, "72"); // With this key, a run ages no file.
       sections.put("omitted", "files that expire with RocksDB, because of the defect stays-full");
     }
@@ -251,12 +247,12 @@ public final class FirstPolicy {
    * remedies of failed-sync and forgotten-keys are not used: these defects take no message here,
    * and the remedies replace the way of writing and of recovery that the rules must test.
    */
-  private Servers avoiding(Servers cluster, String... ids) {
+  private Servers avoiding(Servers cluster, Profile profile, String... ids) {
     Map<String, String> properties = new TreeMap<>(cluster.properties());
     for (String id : ids) {
       KnownDefect defect = KnownDefects.named(id).orElseThrow();
       Map<String, String> remedy = defect.remedy().properties();
-      if (defects(cluster).contains(id) && KnownKeys.load().hasAll(traits, remedy)) {
+      if (defects(cluster, profile).contains(id) && KnownKeys.load().hasAll(traits, remedy)) {
         properties.putAll(remedy);
         // Explorations test the default recovery, so their images can still meet the defect.
         if (defect.signatures().images().isEmpty()) {
@@ -370,6 +366,14 @@ public final class FirstPolicy {
     // A cold broker that is overloaded answers reads late, which leaves the check undecided.
     trials("linearizable-" + cluster.flush(), NIGHTLY, small(cluster), "log", faults)
         .put("rate", 50);
+  }
+
+  /** Returns the defects that the transitions of a cluster can meet. */
+  private List<String> defects(Servers cluster, Profile profile) {
+    Map<String, String> all = new TreeMap<>(profile.properties(traits, cluster.topology()));
+    all.putAll(cluster.properties());
+    all.putIfAbsent("recallMessageEnable", "true"); // The load turns it on.
+    return defects(cluster.withProperties(all));
   }
 
   private List<String> defects(Servers cluster) {

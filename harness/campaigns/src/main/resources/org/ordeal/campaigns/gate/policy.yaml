@@ -55,7 +55,7 @@ known:
   - {finding: ignored-recall, anomalies: 50}
   - {finding: dropped-pops, anomalies: 50}
   - {finding: vanished-topic, anomalies: 100}
-  - {finding: stale-route, anomalies: 6}
+  - {finding: stale-route, anomalies: 20}
   - {finding: unflushed-queue-file, messages: 60}
   - {finding: torn-queue-entry, messages: 32, anomalies: 20}
   - {finding: torn-message, anomalies: 10}

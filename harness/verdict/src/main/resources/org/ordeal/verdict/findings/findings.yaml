@@ -349,7 +349,7 @@
         match: [{stage: retry}, {stage: first-delivery}]
         most: 200
         trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
-        fault: {effects: [ends-process, silences, cuts-network, deposes-leader, stops-writes, fills-disk, stalls-syncs, fails-syncs], hits: BROKER}
+        fault: {effects: [ends-process, silences, cuts-network, deposes-leader, stops-writes, fills-disk, stalls-syncs, fails-syncs], hits: BROKER, sinceSeconds: 25} # two retries
   fact: IN_LOG
   remedy:
     text: No remedy is proven. With minInSyncReplicas=2, never stop both slaves at once.
@@ -895,6 +895,56 @@
       guarantee: *at-least-once-zh
       upstream: 我们尚未查找相关报告。
 
+- id: pooled-commits
+  title: With the memory pool, a quiet broker ignores the answers to its transaction checks
+  assessment:
+    harm: UNDELIVERED
+    likelihood: OCCASIONAL
+    needs: No fault, but transientStorePoolEnable=true, few writes, and a producer that answers a check within milliseconds.
+    guarantee: *at-least-once
+    status: REPORTED
+    upstream: "#2098 (2020) describes it, and was closed for lack of information."
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [single, async-master, sync-master, controller], "on": transientStorePoolEnable}
+  signatures:
+    runs:
+      - anomalies: [committed-missing]
+        match: [{observed: only-in-log}]
+        trace: EndTransactionThread_\d+ - selectMappedBuffer request pos invalid
+  fact: IN_LOG
+  remedy:
+    text: Set commitIntervalCommitLog=1 and commitCommitLogLeastPages=0. An answer can still come too early, but hardly at every check.
+    properties: {commitIntervalCommitLog: "1", commitCommitLogLeastPages: "0"}
+  analysis:
+    effect: The producer answers each check with a commit, and the message is never delivered. After `transactionCheckMax` checks, the broker discards it.
+    cause: |-
+      Before each check, the broker writes a new copy of the half message, and does not wait for that write (`TransactionalMessageBridge`, line 293 in 5.5.1). The check names the position of this copy. But nobody can read the copy until `CommitRealTimeService` has moved it from the pool to the file (`DefaultMappedFile`, line 788). With fewer than four pages of new data, it does so only every 200 ms.
+
+      So `commitMessage` does not find the half message. The answer is a one-way request, and the producer does not learn of the error. The next check writes another copy, and fails in the same way.
+    seen: A producer answered 66 checks of one message with a commit, and the broker ignored them all.
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, flush: async, nameServers: 1, properties: {transientStorePoolEnable: "true", transactionCheckMax: "15"}}
+      load: {workload: transactions, timeMillis: 10000, rate: 5, clients: 1}
+      faults: {requests: [], recoveryMillis: 35000}
+    diagram: |
+      Broker->>Pool: a new copy of the half message
+      Broker->>Producer: check this copy
+      Producer->>Broker: commit
+      Note over Broker: the copy is not in the file yet
+    chinese:
+      title: 使用内存池时，空闲的 Broker 忽略事务回查的应答
+      effect: 生产者对每次回查都回答提交，消息却始终不投递。回查 `transactionCheckMax` 次之后，Broker 丢弃该消息。
+      cause: |-
+        每次回查之前，Broker 都会写入半消息的一个新副本，且不等待这次写入（5.5.1 中 `TransactionalMessageBridge` 第 293 行）。回查携带的是该副本的位置。但在 `CommitRealTimeService` 把它从内存池写入文件之前，它无法被读取（`DefaultMappedFile` 第 788 行）。新数据不足四页时，它每 200 毫秒才写入一次。
+
+        于是 `commitMessage` 找不到半消息。应答是单向请求，生产者不会得知该错误。下一次回查再写一个副本，并以同样的方式失败。
+      seen: 生产者对同一条消息的 66 次回查都回答了提交，Broker 全部忽略。
+      remedy: 设置 commitIntervalCommitLog=1 和 commitCommitLogLeastPages=0。应答仍可能来得太早，但很难每次回查都如此。
+      needs: 无需故障，只需 transientStorePoolEnable=true、写入很少，且生产者在几毫秒内应答回查。
+      guarantee: *at-least-once-zh
+      upstream: "#2098（2020 年）描述了该问题，因信息不足被关闭。"
+
 - id: moved-offset
   title: A consumer that was ahead of its master skips its unfinished messages
   assessment:
@@ -1280,10 +1330,10 @@
   signatures:
     runs:
       - anomalies: [wrong-route]
-        trace: 'topic changed, (?<message>\S+) OLD'
+        trace: 'topic changed, (?<message>ordeal-churn-\S+) OLD' # the load changes no other topic
         fault: {effects: [ends-process, deposes-leader], hits: BROKER, lasts: true}
   remedy:
-    text: No remedy is known. By the source, any change of a topic on the master corrects all routes.
+    text: No remedy is known. A change of another topic did not correct the route.
   analysis:
     effect: The route has other queues than the master, until the master's topics change again. New consumers do not read the queues that the route lacks.
     cause: |-
@@ -1304,7 +1354,7 @@
 
         Master 每 30 秒重新注册一次。但 `isTopicConfigChanged` 只把该 Broker 列表的版本与它上次发送的版本比较，所以 NameServer 会忽略这次注册。
       seen: 在三个集群上出现过。我们追踪了其中两个，两种 Broker 各一个。100 秒后路由仍然错误。我们阅读的是 5.5.0 的 NameServer 源码。
-      remedy: 尚无已知对策。从源码看，在 Master 上修改任意 Topic 即可纠正所有路由。
+      remedy: 尚无已知对策。修改其他 Topic 并未纠正该路由。
       needs: Topic 的队列或权限修改后数秒内，Broker 重启。
       upstream: "#7626 报告过这样的 Follower 使所有 Topic 变为只读。只有这一后果得到了修复。"
 

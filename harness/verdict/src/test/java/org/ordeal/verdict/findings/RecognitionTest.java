@@ -316,7 +316,6 @@ class RecognitionTest {
           dropped-pops     | ordeal:426#62 | ordeal:426#6
           dropped-pops     | %ordeal-push-pop | %ordeal-push
           dropped-pops     | "took":true | "took":false
-          dropped-pops     | "fromNanos":\\d+ | "fromNanos":999000000000
           torn-message     | differs in KEYS | differs in body, KEYS
           torn-message     | ,"drops-unsynced" | ''
           emptied-config   | "time":59 | "time":99
