@@ -208,8 +208,8 @@ public record ConformanceSuite(List<Area> areas, int seed) {
     List<Area> apart =
         areas.stream()
             .filter(area -> !area.restarts().isEmpty() && !disjoint(area.cases(), cases))
-            .sorted(
-                Comparator.comparing(area -> -area.cases().size())) // The largest takes longest.
+            // The largest area takes longest, so it begins first.
+            .sorted(Comparator.comparing(area -> -area.cases().size()))
             .toList();
     List<ConformanceCase> shared = new ArrayList<>(cases);
     apart.forEach(area -> shared.removeAll(area.cases()));

@@ -1,10 +1,5 @@
 package org.ordeal.detection;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,21 +23,7 @@ record MutantSystem(String name, String digest, SystemUnderTest system, Path cla
     implements ForwardingSystem {
 
   /** File in the directory of a node: how often its wrong code ran, as a number of 8 bytes. */
-  private static final String COUNTER = "mutant.reached";
-
-  /** Returns how often the wrong code ran, on all nodes that have their files below a directory. */
-  static long reached(Path directory) {
-    long sum = 0;
-    try (Stream<Path> counters = Files.find(directory, 6, (file, _) -> file.endsWith(COUNTER))) {
-      for (Path counter : counters.toList()) {
-        sum +=
-            ByteBuffer.wrap(Files.readAllBytes(counter)).order(ByteOrder.nativeOrder()).getLong();
-      }
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
-    return sum;
-  }
+  static final String COUNTER = "mutant.reached";
 
   @Override
   public List<Port> ports(ClusterSpec spec, PlannedNode node) {

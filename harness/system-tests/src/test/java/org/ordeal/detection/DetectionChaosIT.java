@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -86,7 +87,12 @@ class DetectionChaosIT {
       Results results = run.readResults();
 
       if (results.verdict() == Verdict.FAIL) {
-        assertThat(MutantSystem.reached(run.path())).as("wrong code ran: %s", output).isPositive();
+        try (var counters =
+            Files.find(run.path(), 6, (file, _) -> file.endsWith(MutantSystem.COUNTER))) {
+          assertThat(counters)
+              .as("wrong code ran: %s", output)
+              .anySatisfy(file -> assertThat(file).binaryContent().isNotEqualTo(new byte[8]));
+        }
       }
       boolean control = subject.anomalies().isEmpty();
       shown = control ? results.verdict() == Verdict.PASS : shows(results, subject);

@@ -83,7 +83,7 @@ class PendingWorkTest {
     joinAndSend(Feature.RESETS, ConsumerKind.PUSH);
     done("consume", List.of(0L, "a"));
     script.at(5_000).on(Feature.RESETS.group());
-    done("reset", 4_000L);
+    done("reset-offsets", 4_000L);
 
     assertThat(at(4_000)).doesNotContain(Feature.RESETS);
     assertThat(at(14_000)).containsExactly(Feature.RESETS);
