@@ -84,10 +84,20 @@ public final class ImageCheck {
         decisions.put(request.name(), entry);
       }
     }
-    deliveries =
-        new Deliveries(
-            Stream.concat(messages.values().stream().map(LedgerEntry::request), PROBES.stream())
-                .toList());
+    List<LoadRequest> all = new ArrayList<>(PROBES);
+    messages.values().forEach(entry -> all.add(entry.request()));
+    all.addAll(delayedProbes());
+    deliveries = new Deliveries(all);
+  }
+
+  /** Returns a message that is due soon, for each kind of delay that the broker has accepted. */
+  private List<LoadRequest> delayedProbes() {
+    long due = System.currentTimeMillis() + TIMER_PRECISION_MILLIS;
+    List<LedgerEntry> accepted = ledger.acknowledged(Ledger.NEVER);
+    return Stream.of(RequestType.TIMER, RequestType.DELAY)
+        .filter(type -> accepted.stream().anyMatch(entry -> entry.request().action() == type))
+        .map(type -> new LoadRequest(type, "new-" + type, Ledger.DELAYED_QUEUE, 40, due))
+        .toList();
   }
 
   /** Stores a message that belongs to no load in queue 0 or 1. */
@@ -102,11 +112,13 @@ public final class ImageCheck {
    *
    * @param timeout the time in which the broker must take a message, and then the time in which it
    *     must deliver what is overdue
+   * @param newDelays whether a whole broker must also deliver new delayed messages, which takes a
+   *     second. Only these messages show stored progress that is ahead of its queue
    * @throws IOException if the broker stops answering
    */
-  public ImageResult of(MessageAccess store, Moment crash, Duration timeout)
+  public ImageResult of(MessageAccess store, Moment crash, Duration timeout, boolean newDelays)
       throws IOException, InterruptedException {
-    return new Visit(store, crash).outcome(timeout);
+    return new Visit(store, crash).outcome(timeout, newDelays);
   }
 
   private interface Source {
@@ -126,17 +138,22 @@ public final class ImageCheck {
     Visit(MessageAccess store, Moment crash) {
       this.store = store;
       this.crash = crash;
-      this.owed = ledger.acknowledged(crash.point());
+      this.owed = new ArrayList<>(ledger.acknowledged(crash.point()));
       this.crashMillis = owed.stream().mapToLong(LedgerEntry::millis).max().orElse(0);
     }
 
-    ImageResult outcome(Duration timeout) throws IOException, InterruptedException {
+    ImageResult outcome(Duration timeout, boolean newDelays)
+        throws IOException, InterruptedException {
       try {
         if (store instanceof FullAccess broker) {
           RetryTimeout.retry(timeout, broker::createGroup);
           topics(broker, timeout);
         }
         newMessages(timeout);
+        for (LoadRequest probe : newDelays ? delayedProbes() : List.<LoadRequest>of()) {
+          RetryTimeout.retry(timeout, () -> RecordedLoad.send(store, probe));
+          owed.add(new LedgerEntry(probe, SendReceipt.NONE, -1, -1, crashMillis));
+        }
       } catch (Refusal refusal) {
         report(AnomalyKind.NOT_SERVING, "The broker refuses: " + refusal.getMessage() + ".");
       }
@@ -444,7 +461,8 @@ public final class ImageCheck {
     }
 
     private boolean isLossWaived(LedgerEntry entry) {
-      return guarantee.mayLose(crashMillis - entry.millis(), crash.lacksWriteOf(entry))
+      boolean isNew = entry.acknowledged() < 0;
+      return (!isNew && guarantee.mayLose(crashMillis - entry.millis(), crash.lacksWriteOf(entry)))
           || (entry.request().action() == RequestType.OFFSET
               && guarantee.mayLoseOffset(crashMillis));
     }

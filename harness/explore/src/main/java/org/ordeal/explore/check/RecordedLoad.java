@@ -199,7 +199,7 @@ public final class RecordedLoad {
     return receipt;
   }
 
-  private static SendReceipt send(WireBroker broker, LoadRequest request)
+  static SendReceipt send(MessageAccess broker, LoadRequest request)
       throws IOException, InterruptedException {
     Map<String, String> properties = request.properties();
     properties.put("UNIQ_KEY", request.name());

@@ -100,7 +100,7 @@ public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory, 
   public ImageResult inspect(Moment crash) throws InterruptedException {
     InetSocketAddress address = node.address().orElseThrow();
     try (WireBroker broker = new WireBroker(address, TIMEOUT)) {
-      ImageResult outcome = check.of(broker, crash, RETRY_TIMEOUT);
+      ImageResult outcome = check.of(broker, crash, RETRY_TIMEOUT, true);
       return node.state() == NodeState.GONE ? silent("") : outcome;
     } catch (IOException e) {
       if (!(e instanceof SocketTimeoutException)) {

@@ -150,7 +150,7 @@ public final class HelperMain {
       kind = AnomalyKind.HANGS;
       // The inspection uses the client of the harness, whose logging looks for services.
       Thread.currentThread().setContextClassLoader(HelperMain.class.getClassLoader());
-      return check.of(access, question.crash, TIMEOUT);
+      return check.of(access, question.crash, TIMEOUT, false);
     } catch (Exception | Error e) {
       Throwable cause = Throwables.getRootCause(e);
       StackTraceElement[] trace = cause.getStackTrace();

@@ -82,6 +82,7 @@ class ImageCheckTest {
     boolean index = true;
     boolean writable = true;
     boolean halves = true;
+    boolean timers = true;
     long offset = 7;
     List<String> revived = List.of("popped");
 
@@ -143,6 +144,9 @@ class ImageCheckTest {
       if (!writable) {
         throw new Refusal("not writable");
       }
+      if (!timers && properties.containsKey("TIMER_DELIVER_MS")) {
+        return new SendReceipt(0, 0);
+      }
       return new SendReceipt(append(queue, body, flag, properties), 0);
     }
 
@@ -182,7 +186,8 @@ class ImageCheckTest {
       throws Exception {
     FakeBroker broker = new FakeBroker();
     spoil.accept(broker);
-    return new ImageCheck(new Ledger(entries, untested), judge).of(broker, crash, Duration.ZERO);
+    return new ImageCheck(new Ledger(entries, untested), judge)
+        .of(broker, crash, Duration.ZERO, false);
   }
 
   private void assertBroken(AnomalyKind kind, Consumer<FakeBroker> spoil) throws Exception {
@@ -220,6 +225,19 @@ class ImageCheckTest {
     assertBroken(AnomalyKind.VANISHED, broker -> broker.topics.clear());
     assertBroken(AnomalyKind.GROUP_OFFSET_REGRESSION, broker -> broker.offset = 0);
     assertBroken(AnomalyKind.GROUP_OFFSET_REGRESSION, broker -> broker.offset = 8);
+  }
+
+  @Test
+  void shouldDemandANewTimerEvenIfTheImageMayLoseOldOnes() throws Exception {
+    ImageCheck check = new ImageCheck(new Ledger(entries, Set.of()), ASYNC);
+    Moment lacksWrites = new Moment(100, 18, 18);
+    FakeBroker skipping = new FakeBroker();
+    skipping.timers = false;
+
+    assertThat(check.of(new FakeBroker(), lacksWrites, Duration.ZERO, true).anomalies()).isEmpty();
+    assertThat(check.of(skipping, lacksWrites, Duration.ZERO, true).anomalies())
+        .singleElement()
+        .matches(one -> one.kind() == AnomalyKind.NEVER_DELIVERED && !one.waived());
   }
 
   @Test
@@ -318,7 +336,9 @@ class ImageCheckTest {
                         ? List.of(held).contains(arguments[0])
                         : method.invoke(broker, arguments));
     return new ImageCheck(new Ledger(entries, Set.of()), SYNC)
-        .of(store, KILL, Duration.ZERO).anomalies().stream().map(ImageAnomaly::kind).toList();
+        .of(store, KILL, Duration.ZERO, false).anomalies().stream()
+            .map(ImageAnomaly::kind)
+            .toList();
   }
 
   @Test
@@ -330,7 +350,7 @@ class ImageCheckTest {
 
     assertThat(
             new ImageCheck(new Ledger(entries, Set.of()), judge)
-                .of(broker, KILL, Duration.ZERO)
+                .of(broker, KILL, Duration.ZERO, false)
                 .anomalies())
         .singleElement()
         .extracting(ImageAnomaly::describe)
