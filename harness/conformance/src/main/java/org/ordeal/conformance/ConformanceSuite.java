@@ -209,7 +209,7 @@ public record ConformanceSuite(List<Area> areas, int seed) {
         areas.stream()
             .filter(area -> !area.restarts().isEmpty() && !disjoint(area.cases(), cases))
             // The largest area takes longest, so it begins first.
-            .sorted(Comparator.comparing(area -> -area.cases().size()))
+            .sorted(Comparator.comparingInt(area -> -area.cases().size()))
             .toList();
     List<ConformanceCase> shared = new ArrayList<>(cases);
     apart.forEach(area -> shared.removeAll(area.cases()));

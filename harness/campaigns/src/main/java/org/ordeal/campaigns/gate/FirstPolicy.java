@@ -163,8 +163,8 @@ public final class FirstPolicy {
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == DEFAULT;
         Servers plain = profile == DEFAULT ? alone : cluster;
-        var remedied = avoiding(plain, profile, "timer-loop", "dropped-timers", "pooled-commits");
-        transitions(remedied, profile, daily ? 2 : NIGHTLY);
+        String[] avoided = {"timer-loop", "dropped-timers", "overdue-timers", "pooled-commits"};
+        transitions(avoiding(plain, profile, avoided), profile, daily ? 2 : NIGHTLY);
         daily = false;
       }
     }
@@ -183,7 +183,7 @@ public final class FirstPolicy {
       own.putIfAbsent(Configuration.RESERVED_HOURS, "72"); // With this key, a run ages no file.
       sections.put("omitted", "files that expire with RocksDB, because of the defect stays-full");
     }
-    if (defects(cluster).contains("unsynced-queues")) {
+    if (dledger || defects(cluster).contains("unsynced-queues")) {
       sections.put("omitted", "a power loss soon after a kill (defect unsynced-queues)");
     }
     rule("transitions", name, stage, cluster.withProperties(own))
@@ -267,7 +267,7 @@ public final class FirstPolicy {
   private String write(List<Servers> waiting, List<String> omitted) {
     sections.put(
         "omitted",
-        "light queues; the tiered store; several broker groups; proxies; crash images of replicated"
+        "light queues; the tiered store; several broker groups; slaves that act as master; proxies; crash images of replicated"
             + " brokers; retry topics of over 127 bytes with controllers (long-topic); whether a reset of offsets survives a transition");
     sections.putAll("omitted", omitted);
     for (Servers cluster : waiting) {

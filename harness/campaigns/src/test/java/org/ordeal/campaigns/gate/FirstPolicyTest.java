@@ -91,6 +91,16 @@ class FirstPolicyTest {
   }
 
   @Test
+  void shouldUseARemedyOnlyWithTheProfileThatHasTheDefect() {
+    String policy = FirstPolicy.of(APACHE);
+
+    assertThat(policy.lines().filter(line -> line.contains("commitIntervalCommitLog")))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("profile: buffers"));
+    assertThat(policy).doesNotContain("finding: pooled-commits");
+  }
+
+  @Test
   void shouldRunAPartAndNameTheRest() throws IOException {
     String policy = FirstPolicy.of(APACHE);
     GateResult part = decide(policy, APACHE, "aa11", "stage-1");

@@ -501,11 +501,13 @@
         fault: {effects: [ends-process], hits: LEADER, withinSeconds: 13}
   fact: IN_LOG
   remedy:
-    text: No remedy is known. Before a planned restart, wait until the master's store.log shows enqPutQueue:0.
+    text: Set timerPutMessageThreadNum=11, so that the master writes a whole batch of overdue timers at once. That only shortens the backlog. Before a planned restart, wait until the master's store.log shows enqPutQueue:0.
+    properties: {timerPutMessageThreadNum: "11"}
+    trial: In one run through all transitions, on a busy machine, at most 446 timers waited and none was dropped. Without it, four such runs had 613 to 1,024 waiting, and two of them dropped timers or retries.
   analysis:
     effect: The broker never delivers these timers. The checkpoint of a pop is a timer too, so a popped message that was not acknowledged never comes again.
     cause: "`TimerMessageStore` moves the time of its wheel on while older timers still wait to enter it (line 1533 in 5.5.1). That is safe only because it delivers an overdue timer at once, which it does only if `shouldRunningDequeue` is set (line 1484). A DLedger broker sets that when it becomes master, but it reads the waiting timers from its start, since it has the `brokerRole` of its file (line 695). So it puts them into slots before the stored time of the wheel (line 342), and never reads these slots."
-    seen: Seen once, on a busy machine. The master was killed with 613 timers waiting, and dropped 4 timers and 17 retries. Its timer log has the 4 timers in slots 4 to 8 s before the time at which it went on.
+    seen: First seen on a busy machine. The master was killed with 613 timers waiting, and dropped 4 timers and 17 retries. Its timer log has the 4 timers in slots 4 to 8 s before the time at which it went on.
     diagram: |
       Note over Master: wheel at 10, a timer for 5 waits, restart
       Master->>Wheel: not yet elected, so into slot 5
@@ -514,8 +516,9 @@
       title: 重启会丢弃 Master 积压的定时消息
       effect: Broker 永远不投递这些定时消息。Pop 的检查点也是定时消息，因此已 Pop 但未确认的消息不再投递。
       cause: "较早的定时消息仍在等待进入时间轮时，`TimerMessageStore` 就推进时间轮的时间（5.5.1 第 1533 行）。这之所以安全，是因为它会立即投递已过期的消息，但前提是 `shouldRunningDequeue` 已设置（第 1484 行）。DLedger Broker 成为 Master 时才设置它，却因沿用配置文件中的 `brokerRole`，一启动就读取等待中的消息（第 695 行）。于是这些消息被放入早于时间轮已保存时间（第 342 行）的槽位，而这些槽位不会再被读取。"
-      seen: 在繁忙的机器上出现过一次。Master 被杀时有 613 条定时消息在等待，丢弃了 4 条定时消息和 17 次重试。在其定时日志中，这 4 条消息的槽位比恢复读取的时间早 4 至 8 秒。
-      remedy: 尚无已知对策。计划重启之前，请等到 Master 的 store.log 显示 enqPutQueue:0。
+      seen: 首次出现在繁忙的机器上。Master 被杀时有 613 条定时消息在等待，丢弃了 4 条定时消息和 17 次重试。在其定时日志中，这 4 条消息的槽位比恢复读取的时间早 4 至 8 秒。
+      remedy: 设置 timerPutMessageThreadNum=11，使 Master 同时写入一整批已过期的定时消息。这只能缩短积压。计划重启之前，请等到 Master 的 store.log 显示 enqPutQueue:0。
+      trial: 在繁忙机器上一次经历全部状态转换的运行中，最多有 446 条定时消息在等待，无一被丢弃。不用该设置时，四次这样的运行有 613 至 1,024 条在等待，其中两次丢弃了定时消息或重试。
       needs: 已过期的定时消息仍在等待进入时间轮时，DLedger Master 停止，随后再次成为 Master。
       guarantee: *at-least-once-zh
       upstream: 我们尚未查找相关报告。
@@ -913,20 +916,21 @@
         trace: EndTransactionThread_\d+ - selectMappedBuffer request pos invalid
   fact: IN_LOG
   remedy:
-    text: Set commitIntervalCommitLog=1 and commitCommitLogLeastPages=0. An answer can still come too early, but hardly at every check.
+    text: Set commitIntervalCommitLog=1 and commitCommitLogLeastPages=0. An answer can still come too early, but it is unlikely to do so at every check.
     properties: {commitIntervalCommitLog: "1", commitCommitLogLeastPages: "0"}
+    trial: In a short run with ASYNC_FLUSH, the broker ignored 41 decisions without these settings, and none with them. With SYNC_FLUSH, one run through all transitions passed.
   analysis:
-    effect: The producer answers each check with a commit, and the message is never delivered. After `transactionCheckMax` checks, the broker discards it.
+    effect: The producer answers each check with a commit, and the message is never delivered. By the source, the broker discards it after `transactionCheckMax` checks.
     cause: |-
       Before each check, the broker writes a new copy of the half message, and does not wait for that write (`TransactionalMessageBridge`, line 293 in 5.5.1). The check names the position of this copy. But nobody can read the copy until `CommitRealTimeService` has moved it from the pool to the file (`DefaultMappedFile`, line 788). With fewer than four pages of new data, it does so only every 200 ms.
 
       So `commitMessage` does not find the half message. The answer is a one-way request, and the producer does not learn of the error. The next check writes another copy, and fails in the same way.
-    seen: A producer answered 66 checks of one message with a commit, and the broker ignored them all.
+    seen: A producer answered 66 checks of one message with a commit, and the broker ignored them all. In the run below, 3 committed transactions had no message. With ASYNC_FLUSH, a similar run passed, but a message needed 7 checks.
     run:
       system: rocketmq:5.5.1
-      cluster: {topology: single, flush: async, nameServers: 1, properties: {transientStorePoolEnable: "true", transactionCheckMax: "15"}}
-      load: {workload: transactions, timeMillis: 10000, rate: 5, clients: 1}
-      faults: {requests: [], recoveryMillis: 35000}
+      cluster: {topology: single, flush: sync, nameServers: 1, properties: {transientStorePoolEnable: "true"}}
+      load: {workload: transactions, timeMillis: 10000, rate: 3, clients: 1}
+      faults: {requests: [], recoveryMillis: 20000}
     diagram: |
       Broker->>Pool: a new copy of the half message
       Broker->>Producer: check this copy
@@ -934,13 +938,14 @@
       Note over Broker: the copy is not in the file yet
     chinese:
       title: 使用内存池时，空闲的 Broker 忽略事务回查的应答
-      effect: 生产者对每次回查都回答提交，消息却始终不投递。回查 `transactionCheckMax` 次之后，Broker 丢弃该消息。
+      effect: 生产者对每次回查都回答提交，消息却始终不投递。从源码看，回查 `transactionCheckMax` 次之后，Broker 丢弃该消息。
       cause: |-
         每次回查之前，Broker 都会写入半消息的一个新副本，且不等待这次写入（5.5.1 中 `TransactionalMessageBridge` 第 293 行）。回查携带的是该副本的位置。但在 `CommitRealTimeService` 把它从内存池写入文件之前，它无法被读取（`DefaultMappedFile` 第 788 行）。新数据不足四页时，它每 200 毫秒才写入一次。
 
         于是 `commitMessage` 找不到半消息。应答是单向请求，生产者不会得知该错误。下一次回查再写一个副本，并以同样的方式失败。
-      seen: 生产者对同一条消息的 66 次回查都回答了提交，Broker 全部忽略。
+      seen: 生产者对同一条消息的 66 次回查都回答了提交，Broker 全部忽略。在下面的运行中，3 个已提交的事务没有消息。使用 ASYNC_FLUSH 时，类似的运行通过了，但有一条消息经历了 7 次回查。
       remedy: 设置 commitIntervalCommitLog=1 和 commitCommitLogLeastPages=0。应答仍可能来得太早，但很难每次回查都如此。
+      trial: 在一次 ASYNC_FLUSH 的短运行中，不用这些设置时 Broker 忽略了 41 个决定，使用后一个也没有忽略。使用 SYNC_FLUSH 时，一次经历全部状态转换的运行通过。
       needs: 无需故障，只需 transientStorePoolEnable=true、写入很少，且生产者在几毫秒内应答回查。
       guarantee: *at-least-once-zh
       upstream: "#2098（2020 年）描述了该问题，因信息不足被关闭。"

@@ -315,7 +315,7 @@ class RecognitionTest {
           slow-demotion    | ReplicasManager_ScheduledService_3 | Thread-19
           dropped-pops     | ordeal:426#62 | ordeal:426#6
           dropped-pops     | %ordeal-push-pop | %ordeal-push
-          dropped-pops     | "took":true | "took":false
+          dropped-pops     | "effects":\\[[^\\]]*] | "effects":["slows-network"]
           torn-message     | differs in KEYS | differs in body, KEYS
           torn-message     | ,"drops-unsynced" | ''
           emptied-config   | "time":59 | "time":99
