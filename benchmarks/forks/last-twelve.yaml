@@ -30,6 +30,7 @@ forks:
         code: ""
   - name: full-flush-never-falls-due
     summary: The background flusher restarts its ten-second clock in every round, also if it wrote nothing, so the last few pages of a quiet log are never synced.
+    caughtBy: recovery-point
     rules:
       - class: org.apache.rocketmq.store.CommitLog$FlushRealTimeService
         method: run
@@ -56,6 +57,7 @@ forks:
         code: $_ = epochCache.lastEntry().getStartOffset();
   - name: promotion-keeps-stale-queue-offsets
     summary: A promoted replica refreshes the next offset of each queue only if it had to check its log for a broken tail, so new messages reuse offsets and are never served.
+    caughtBy: controller
     rules:
       - class: org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService
         method: changeToMaster
@@ -72,6 +74,7 @@ forks:
   # Recovery
   - name: reopened-file-counts-as-flushed
     summary: Recovery rewinds the written position of the last file but not its flushed position, so after a restart new records in that file are not synced.
+    caughtBy: single-rocksdb
     rules:
       - class: org.apache.rocketmq.store.MappedFileQueue
         method: truncateDirtyFiles
@@ -96,6 +99,7 @@ forks:
         code: $_ = $0.checkMessageAndReturnSize($1, $2, $3, false);
   - name: delay-resumes-past-waiting-message
     summary: The saved progress of a delay level points past the message that is still waiting, so that message is never delivered after a restart.
+    caughtBy: single-rocksdb
     rules:
       - class: org.apache.rocketmq.broker.schedule.ScheduleMessageService$DeliverDelayedMessageTimerTask
         method: executeOnTimeUp

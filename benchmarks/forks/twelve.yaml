@@ -47,6 +47,7 @@ forks:
   # Replication
   - name: fastest-slave-answers-for-all
     summary: When a master counts replicas, it credits every connected slave with the progress of the fastest one.
+    caughtBy: acks-sync-master-sync
     rules:
       - class: org.apache.rocketmq.store.ha.GroupTransferService
         method: doWaitTransfer
@@ -63,6 +64,7 @@ forks:
         code: $_ = true;
   - name: old-master-keeps-diverged-tail
     summary: A rejoining replica cuts its log at its own end of the last shared epoch, so it keeps records that the new master never had in place of acknowledged ones.
+    caughtBy: controller
     rules:
       - class: org.apache.rocketmq.store.ha.autoswitch.EpochFileCache
         method: findConsistentPoint
