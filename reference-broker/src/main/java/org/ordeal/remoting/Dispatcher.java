@@ -36,7 +36,7 @@ final class Dispatcher extends SimpleChannelInboundHandler<Command> {
     var root =
         cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
     if (root instanceof CorruptFrameException) {
-      if (pipeline.counters().corrupt()) {
+      if (pipeline.warnings().allows()) {
         log.warn("Closing the connection of {}: {}", peer, root.getMessage());
       }
     } else if (root instanceof IOException) {

@@ -18,7 +18,7 @@ record RemotingPipeline(
     Semaphore budget,
     MemoryBudget requests,
     MemoryBudget buffers,
-    RemotingCounters counters) {
+    LogThrottle warnings) {
   RemotingPipeline(Limits limits, RequestHandler handler) {
     this(
         limits,
@@ -26,7 +26,7 @@ record RemotingPipeline(
         new Semaphore(limits.partialFrameBytes()),
         new MemoryBudget(),
         new MemoryBudget(),
-        new RemotingCounters());
+        new LogThrottle());
   }
 
   /** Adds the handlers to a new connection, and returns its peer. */

@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Accepts connections and serves their requests. */
-public record RemotingServer(Channel listener, ChannelGroup connections, RemotingCounters counters)
-    implements AutoCloseable {
+public record RemotingServer(Channel listener, ChannelGroup connections) implements AutoCloseable {
   private static final int BACKLOG = 1024;
 
   /**
@@ -35,7 +34,6 @@ public record RemotingServer(Channel listener, ChannelGroup connections, Remotin
       Consumer<Peer> onConnect)
       throws IOException {
     var pipeline = new RemotingPipeline(limits, handler);
-    var counters = pipeline.counters();
     var tls = TlsMode.configured();
     var certificate = new ServerCertificate();
     var group = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -69,7 +67,7 @@ public record RemotingServer(Channel listener, ChannelGroup connections, Remotin
               .formatted(address.getHostString(), address.getPort(), bound.cause().getMessage()),
           bound.cause());
     }
-    return new RemotingServer(bound.channel(), group, counters);
+    return new RemotingServer(bound.channel(), group);
   }
 
   /** Returns where it listens. */

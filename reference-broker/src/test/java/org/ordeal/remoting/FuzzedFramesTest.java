@@ -17,7 +17,6 @@ class FuzzedFramesTest extends EchoServer {
     for (int length : new int[] {Integer.MAX_VALUE, Integer.MIN_VALUE, -1, 0, 3, (4 << 20) + 1}) {
       isClosedAfter(frame(length, 10, new byte[10]));
     }
-    assertThat(server.counters().corruptFrames()).isEqualTo(6);
   }
 
   @Test

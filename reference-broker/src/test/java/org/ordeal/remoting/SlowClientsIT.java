@@ -39,9 +39,14 @@ class SlowClientsIT extends EchoServer {
                   // The server gave this client up.
                 }
               });
+      var client = socket.getLocalSocketAddress();
       await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() -> assertThat(server.counters().corruptFrames()).isEqualTo(1));
+          .until(
+              () ->
+                  served.get() > 0
+                      && server.connections().stream()
+                          .noneMatch(open -> client.equals(open.remoteAddress())));
       writer.join();
       // 100,000 requests were sent; with 64 KiB an answer they would have taken 6 GiB.
       assertThat(served.get()).isLessThan(20_000);
