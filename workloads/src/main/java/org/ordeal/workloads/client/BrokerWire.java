@@ -235,28 +235,16 @@ public final class BrokerWire implements AutoCloseable {
     invoke(address, DELETE_SUBSCRIPTIONGROUP, header, timeoutMillis);
   }
 
-  /** Names of all topics that a broker knows. */
-  public List<String> topics(String address, long timeoutMillis)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    return List.copyOf(topicSettings(address, timeoutMillis).keySet());
-  }
-
   /** Returns all topics that a broker knows, by name. */
-  public Map<String, TopicConfig> topicSettings(String address, long timeoutMillis)
+  public Map<String, TopicConfig> topics(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
     return query(
             address, GET_ALL_TOPIC_CONFIG, null, TopicConfigSerializeWrapper.class, timeoutMillis)
         .getTopicConfigTable();
   }
 
-  /** Names of all consumer groups that a broker knows. */
-  public List<String> groups(String address, long timeoutMillis)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    return List.copyOf(groupSettings(address, timeoutMillis).keySet());
-  }
-
   /** Returns all consumer groups that a broker knows, by name. */
-  public Map<String, SubscriptionGroupConfig> groupSettings(String address, long timeoutMillis)
+  public Map<String, SubscriptionGroupConfig> groups(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
     return query(
             address,

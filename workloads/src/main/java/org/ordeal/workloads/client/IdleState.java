@@ -86,7 +86,7 @@ record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
   /** Asks for what most brokers tell first. */
   private void ask(ServingNode node, Map<String, Object> state)
       throws RemotingException, MQBrokerException, InterruptedException {
-    Map<String, TopicConfig> topics = wire.topicSettings(node.address(), REQUEST_MILLIS);
+    Map<String, TopicConfig> topics = wire.topics(node.address(), REQUEST_MILLIS);
     topics.forEach(
         (name, topic) -> {
           if (name.equals(LogOperations.PAST) || cluster.layout().topics().contains(name)) {
@@ -103,7 +103,7 @@ record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
           wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
     }
     SubscriptionGroupConfig group =
-        wire.groupSettings(node.address(), REQUEST_MILLIS).get(LogOperations.PAST);
+        wire.groups(node.address(), REQUEST_MILLIS).get(LogOperations.PAST);
     if (group != null) {
       state.put(MetadataKind.GROUP.key(LogOperations.PAST), group.toString());
     }
@@ -149,9 +149,9 @@ record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
   private Map<String, String> names(ServingNode node)
       throws RemotingException, MQBrokerException, InterruptedException {
     Map<String, String> all = new TreeMap<>();
-    wire.topicSettings(node.address(), REQUEST_MILLIS)
+    wire.topics(node.address(), REQUEST_MILLIS)
         .forEach((name, topic) -> all.put(MetadataKind.TOPIC.key(name), topic.toString()));
-    wire.groupSettings(node.address(), REQUEST_MILLIS)
+    wire.groups(node.address(), REQUEST_MILLIS)
         .forEach((name, group) -> all.put(MetadataKind.GROUP.key(name), group.toString()));
     all.keySet().removeIf(key -> !key.contains(" " + MetadataOperations.PREFIX));
     return all;

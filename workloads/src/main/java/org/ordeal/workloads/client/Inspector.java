@@ -131,7 +131,7 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
         throw new RemotingException("No broker of %s claims to lead.".formatted(group));
       }
       for (TopicConfig settings :
-          wire.topicSettings(leaders.getFirst().address(), REQUEST_MILLIS).values()) {
+          wire.topics(leaders.getFirst().address(), REQUEST_MILLIS).values()) {
         String topic = settings.getTopicName();
         if (topic.startsWith(OWN_TOPICS) || cluster.layout().topics().contains(topic)) {
           TopicRouteData route = route(nameServer, topic);
@@ -221,7 +221,7 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
   private void readBehind(ServingNode node)
       throws RemotingException, MQBrokerException, InterruptedException {
     Layout.Queue past = new Layout.Queue(LogOperations.PAST, node.group(), 0);
-    if (!wire.topics(node.address(), REQUEST_MILLIS).contains(past.topic())) {
+    if (!wire.topics(node.address(), REQUEST_MILLIS).containsKey(past.topic())) {
       return;
     }
     long oldest = wire.minOffset(node.address(), past, REQUEST_MILLIS);
@@ -230,7 +230,7 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
     }
     Map<String, Long> got = new TreeMap<>();
     got.put("pull", firstPulled(node, past));
-    if (wire.groups(node.address(), REQUEST_MILLIS).contains(Feature.POP.group())) {
+    if (wire.groups(node.address(), REQUEST_MILLIS).containsKey(Feature.POP.group())) {
       got.put("pop", firstPopped(node, past));
     }
     // More may expire at any time.

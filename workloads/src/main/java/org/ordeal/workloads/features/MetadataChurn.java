@@ -151,8 +151,8 @@ public final class MetadataChurn {
   public boolean list(RecordedProcess process) throws InterruptedException {
     MasterCall list =
         leader -> {
-          var topics = environment.wire().topicSettings(leader, REQUEST_MILLIS);
-          var groups = environment.wire().groupSettings(leader, REQUEST_MILLIS);
+          var topics = environment.wire().topics(leader, REQUEST_MILLIS);
+          var groups = environment.wire().groups(leader, REQUEST_MILLIS);
           // Asked last: who was deposed before it answered does not know what the new leader
           // created.
           if (!environment.leads(leader, REQUEST_MILLIS)) {

@@ -321,7 +321,7 @@ final class ApacheCluster implements LiveCluster {
   public void createGroup(Broker master, String consumers)
       throws IOException, InterruptedException {
     try {
-      if (!wire.groups(master.address(), CHANGE_MILLIS).contains(consumers)) {
+      if (!wire.groups(master.address(), CHANGE_MILLIS).containsKey(consumers)) {
         wire.createGroup(master.address(), consumers, CHANGE_MILLIS);
       }
     } catch (RemotingException | MQBrokerException e) {

@@ -113,10 +113,10 @@ public final class MasterQueues implements AutoCloseable {
         what,
         (_, master) -> {
           String group = topic.replaceFirst("^%RETRY%", "");
-          if (!group.equals(topic) && !wire.groups(master, TIMEOUT_MILLIS).contains(group)) {
+          if (!group.equals(topic) && !wire.groups(master, TIMEOUT_MILLIS).containsKey(group)) {
             wire.createGroup(master, group, TIMEOUT_MILLIS);
           }
-          if (replace || !wire.topics(master, TIMEOUT_MILLIS).contains(topic)) {
+          if (replace || !wire.topics(master, TIMEOUT_MILLIS).containsKey(topic)) {
             wire.createTopic(
                 master, topic, queues, attributes.isEmpty() ? null : attributes, TIMEOUT_MILLIS);
           }
@@ -145,7 +145,7 @@ public final class MasterQueues implements AutoCloseable {
         "The topics cannot be read",
         (group, master) -> {
           List<T> kept = new ArrayList<>();
-          for (TopicConfig topic : wire.topicSettings(master, TIMEOUT_MILLIS).values()) {
+          for (TopicConfig topic : wire.topics(master, TIMEOUT_MILLIS).values()) {
             for (int id = 0;
                 id < topic.getReadQueueNums() && topics.test(topic.getTopicName());
                 id++) {
