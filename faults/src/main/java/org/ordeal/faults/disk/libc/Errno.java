@@ -11,7 +11,6 @@ public final class Errno {
   public static final int EINTR = 4;
   public static final int EIO = 5;
   public static final int EAGAIN = 11;
-  public static final int ENOMEM = 12;
   public static final int EACCES = 13;
   public static final int EBUSY = 16;
   public static final int EEXIST = 17;
@@ -32,7 +31,6 @@ public final class Errno {
   public static final int EOPNOTSUPP = 95;
   public static final int ECONNABORTED = 103;
   public static final int ENOTCONN = 107;
-  public static final int ETIMEDOUT = 110;
   public static final int ESTALE = 116;
   public static final int EDQUOT = 122;
 

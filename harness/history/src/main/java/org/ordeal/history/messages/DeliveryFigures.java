@@ -151,11 +151,6 @@ public record DeliveryFigures(List<GroupFigures> rows) {
     return rows.stream().map(GroupFigures::fault).distinct().sorted().toList();
   }
 
-  /** Returns the rows of one fault. */
-  public DeliveryFigures ofFault(int position) {
-    return ofFaults(position, 1);
-  }
-
   /** Returns the rows of some consecutive faults, whose positions then count from 0. */
   public DeliveryFigures ofFaults(int first, int count) {
     return new DeliveryFigures(
