@@ -55,8 +55,8 @@ record PeerCopies(ReplicaConfig config, PeerCalls calls, Member peer) implements
           asked.kind() == Kind.BASE
               ? base(store, about[0])
               : store.log().repairs().copy(new Gap(about[0], about[1], about[2], about[3]));
-      var holding =
-          leads && copy.holding() == Holding.ABSENT ? Holding.ABSENT_ON_LEADER : copy.holding();
+      var lacks = copy.holding() == Holding.ABSENT || copy.holding() == Holding.DIFFERENT;
+      var holding = leads && lacks ? Holding.ABSENT_ON_LEADER : copy.holding();
       return new PeerMessage(Kind.COPY, asked.group(), "", "", holding.name(), "", copy.bytes());
     } catch (IOException e) {
       return new PeerMessage(Kind.WAIT, asked.group(), "", "", "", e.toString());

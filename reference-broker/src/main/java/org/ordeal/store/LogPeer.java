@@ -16,9 +16,11 @@ public interface LogPeer {
     UNKNOWN,
     /** Its log has the same entries, intact or not. */
     SAME,
-    /** Its log has other entries there, or none. */
+    /** Its log has records there, but not the named entry. They may match once it has caught up. */
+    DIFFERENT,
+    /** Its log has no records there. */
     ABSENT,
-    /** As {@code ABSENT}, and it leads: the entries have expired or were never committed. */
+    /** It leads, and lacks the entries: they have expired or were never committed. */
     ABSENT_ON_LEADER
   }
 

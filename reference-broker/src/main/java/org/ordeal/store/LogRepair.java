@@ -153,6 +153,6 @@ public final class LogRepair {
       return Holding.SAME;
     }
     // A later entry was found where the named one is damaged here.
-    return found.index() > gap.index() ? Holding.UNKNOWN : Holding.ABSENT;
+    return found.index() > gap.index() ? Holding.UNKNOWN : Holding.DIFFERENT;
   }
 }

@@ -2,14 +2,15 @@ package org.ordeal.store;
 
 import java.io.IOException;
 import java.util.List;
+import org.ordeal.store.LogPeer.Holding;
 
 /** Damage for which no peer has supplied a copy. */
 public final class UnrepairedException extends IOException {
   private final LogPeer.Gap gap;
-  private final List<LogPeer.Holding> answers;
+  private final List<Holding> answers;
 
   /** Takes the answer of each peer, and a phrase that names the damaged thing. */
-  public UnrepairedException(String what, LogPeer.Gap gap, List<LogPeer.Holding> answers) {
+  public UnrepairedException(String what, LogPeer.Gap gap, List<Holding> answers) {
     super("%s is damaged, and no reachable member has an intact copy.".formatted(what));
     this.gap = gap;
     this.answers = List.copyOf(answers);
@@ -19,13 +20,13 @@ public final class UnrepairedException extends IOException {
     return gap;
   }
 
-  /** Returns whether all peers have answered, so that no copy is left. */
+  /** Returns whether no copy is left: all peers have answered, and none may still offer one. */
   public boolean isGone() {
-    return !answers.contains(LogPeer.Holding.UNKNOWN);
+    return !answers.contains(Holding.UNKNOWN) && !answers.contains(Holding.DIFFERENT);
   }
 
   /** Returns whether the group goes on without these entries. */
   public boolean isObsolete() {
-    return answers.contains(LogPeer.Holding.ABSENT_ON_LEADER);
+    return answers.contains(Holding.ABSENT_ON_LEADER);
   }
 }

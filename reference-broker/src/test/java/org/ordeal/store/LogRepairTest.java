@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.store.LogPeer.Copy;
 import org.ordeal.store.LogPeer.Gap;
 import org.ordeal.store.LogPeer.Holding;
@@ -127,6 +129,32 @@ class LogRepairTest {
 
     node.restart(new Node(1, 2, 2, 2), new Node(1, 3));
     assertHeals(node, 1, 3, 3, 3);
+  }
+
+  /** The peer has entry 2, but lags or has another entry behind it, so it cannot prove that yet. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNotGiveUpAnEntryThatAPeerHasBeforeItFollowsTheLeader(boolean ownTail)
+      throws IOException {
+    var node = new Node(1, 1, 2, 2);
+    var peer = ownTail ? new Node(1, 1, 1) : new Node(1, 1);
+    node.restart(peer);
+    node.damage(2);
+    assertThatThrownBy(() -> node.log.read(2))
+        .isInstanceOfSatisfying(UnrepairedException.class, e -> assertThat(e.isGone()).isFalse());
+
+    peer.log.truncateSuffix(2);
+    peer.log.append(List.of(record(3, 2)), true);
+    assertHeals(node, 1, 1, 2, 2);
+  }
+
+  @Test
+  void shouldGiveUpAnEntryThatNoPeerEverHad() throws IOException {
+    var node = new Node(1, 1, 2, 2);
+    node.restart(new Node(1));
+    node.damage(2);
+    assertThatThrownBy(() -> node.log.read(2))
+        .isInstanceOfSatisfying(UnrepairedException.class, e -> assertThat(e.isGone()).isTrue());
   }
 
   @Test
