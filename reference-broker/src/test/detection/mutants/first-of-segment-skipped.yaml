@@ -5,10 +5,10 @@ from: ["Bufstream: messages lost in a healthy cluster"]
 code:
   edits:
     - file: MessageReader.java
-      find: if (filter.matches(units.tag()[i])) {
+      find: if (filter.matches(unit.tag())) {
       replace: |
         long record =
-            units.position()[i]
+            unit.position()
                 - MessageCodec.CRC_BYTES
                 - MessageCodec.ENTRY_HEADER_BYTES
                 - org.ordeal.store.LogRecord.HEADER_BYTES;
@@ -16,7 +16,7 @@ code:
         if (first) {
           org.ordeal.mutants.Reached.mark();
         }
-        if (!first && filter.matches(units.tag()[i])) {
+        if (!first && filter.matches(unit.tag())) {
 run:
   cluster: {flush: async, properties: {mappedFileSizeCommitLog: "1048576"}}
   load: {workload: durability, rate: 800, timeMillis: 14000}

@@ -40,6 +40,7 @@ import org.ordeal.replication.state.ReplicatedTables;
 import org.ordeal.replication.state.StateImage;
 import org.ordeal.replication.state.TableChange;
 import org.ordeal.store.ConsumeQueue;
+import org.ordeal.store.ConsumeQueue.Unit;
 import org.ordeal.store.Disk;
 import org.ordeal.store.LogPeer;
 import org.ordeal.store.UnrepairedException;
@@ -379,7 +380,9 @@ final class JRaftReplica implements Replica {
   @Override
   public long[] tags(String topic, int queueId, long offset, int max) {
     var queue = queue(topic, queueId);
-    return queue == null ? new long[0] : reading(_ -> queue.read(offset, max).tag());
+    return queue == null
+        ? new long[0]
+        : reading(_ -> queue.read(offset, max).stream().mapToLong(Unit::tag).toArray());
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,10 +18,10 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   consumequeue/TopicA/3@17/00000000000000000000      topic, queueId @ log index of the first message; first offset
- *   0                8        12               20       24
- *   +----------------+--------+----------------+--------+
- *   | position       | size   | tag hash       | crc32c |   one unit a message; the checksum covers its offset too
- *   +----------------+--------+----------------+--------+
+ *   0                8        12       16               24       28
+ *   +----------------+--------+--------+----------------+--------+
+ *   | position       | size   | check  | tag hash       | crc32c |   one unit a message; crc32c covers its offset too
+ *   +----------------+--------+--------+----------------+--------+
  * </pre>
  *
  * Derived from the log, so never forced before an acknowledgement. New units wait in memory until
@@ -34,10 +35,10 @@ public final class ConsumeQueue implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsumeQueue.class);
 
   /** Bytes of a unit on disk. */
-  public static final int UNIT_BYTES = 24;
+  public static final int UNIT_BYTES = 28;
 
-  /** The checksum of a unit covers its offset, position, size and tag. */
-  private static final int CHECKED_BYTES = 28;
+  /** The checksum of a unit covers its offset and its fields. */
+  private static final int CHECKED_BYTES = 32;
 
   private final Disk disk;
   private final Path directory;
@@ -54,54 +55,29 @@ public final class ConsumeQueue implements Closeable {
   private record Chunk(long first, Path path, DiskFile file) {}
 
   /**
-   * Units that are not in a file yet; arrays are shared by growing tails, {@code count} says what
+   * Units that are not in a file yet; the array is shared by growing tails, {@code count} says what
    * is visible.
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Tail(long first, int count, long[] positions, int[] sizes, long[] tags) {
-    Tail plus(long position, int size, long tag) {
-      var to = this;
-      if (count == positions.length) {
-        var room = Math.max(16, count * 2);
-        to =
-            new Tail(
-                first,
-                count,
-                Arrays.copyOf(positions, room),
-                Arrays.copyOf(sizes, room),
-                Arrays.copyOf(tags, room));
-      }
-      to.positions[count] = position;
-      to.sizes[count] = size;
-      to.tags[count] = tag;
-      return new Tail(first, count + 1, to.positions, to.sizes, to.tags);
+  private record Tail(long first, int count, Unit[] units) {
+    Tail plus(Unit unit) {
+      var room = count < units.length ? units : Arrays.copyOf(units, Math.max(16, count * 2));
+      room[count] = unit;
+      return new Tail(first, count + 1, room);
     }
 
     Tail without(int head) {
-      var rest = part(head, count);
-      return new Tail(rest.first, rest.count, rest.position, rest.size, rest.tag);
-    }
-
-    Units part(int from, int to) {
-      return new Units(
-          first + from,
-          to - from,
-          Arrays.copyOfRange(positions, from, to),
-          Arrays.copyOfRange(sizes, from, to),
-          Arrays.copyOfRange(tags, from, to));
-    }
-
-    static Tail empty(long first) {
-      return new Tail(first, 0, new long[0], new int[0], new long[0]);
+      return new Tail(first + head, count - head, Arrays.copyOfRange(units, head, count));
     }
   }
 
   /**
-   * Some units of a queue: {@code position[i]}, {@code size[i]}, {@code tag[i]} for offset {@code
-   * first + i}.
+   * The place of one message in the log.
+   *
+   * @param check the checksum that stands before the message. It tells the message from an intact
+   *     one that the disk has written to the wrong place
    */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Units(long first, int count, long[] position, int[] size, long[] tag) {}
+  public record Unit(long position, int size, int check, long tag) {}
 
   private ConsumeQueue(
       Disk disk,
@@ -117,7 +93,7 @@ public final class ConsumeQueue implements Closeable {
     this.directory = directory;
     this.chunks = chunks;
     this.min = new Start(minOffset, 0);
-    this.tail = Tail.empty(next);
+    this.tail = new Tail(next, 0, new Unit[0]);
   }
 
   /**
@@ -196,11 +172,11 @@ public final class ConsumeQueue implements Closeable {
   }
 
   /** Adds the next message and returns its offset. */
-  public long append(long position, int size, long tagHash) {
+  public long append(Unit unit) {
     synchronized (tailLock) {
-      assert tail.count == 0 || position > tail.positions[tail.count - 1]
-          : "position %d after %d".formatted(position, tail.positions[tail.count - 1]);
-      tail = tail.plus(position, size, tagHash);
+      assert tail.count == 0 || unit.position > tail.units[tail.count - 1].position
+          : unit + " after " + tail.units[tail.count - 1];
+      tail = tail.plus(unit);
       return tail.first + tail.count - 1;
     }
   }
@@ -221,7 +197,7 @@ public final class ConsumeQueue implements Closeable {
       var count = (int) Math.min(Math.min(waiting.count, end - waiting.first), room);
       var bytes = ByteBuffer.allocate(count * UNIT_BYTES);
       for (var i = 0; i < count; i++) {
-        encode(bytes, waiting.first + i, waiting.positions[i], waiting.sizes[i], waiting.tags[i]);
+        encode(bytes, waiting.first + i, waiting.units[i]);
       }
       chunk.file.write(bytes.flip(), (waiting.first - chunk.first) * UNIT_BYTES);
       chunk.file.force();
@@ -252,10 +228,10 @@ public final class ConsumeQueue implements Closeable {
     return added;
   }
 
-  private static void encode(ByteBuffer target, long offset, long position, int size, long tag) {
-    var checked = ByteBuffer.allocate(CHECKED_BYTES);
-    checked.putLong(offset).putLong(position).putInt(size).putLong(tag);
-    target.putLong(position).putInt(size).putLong(tag);
+  private static void encode(ByteBuffer target, long offset, Unit unit) {
+    var checked = ByteBuffer.allocate(CHECKED_BYTES).putLong(offset);
+    checked.putLong(unit.position).putInt(unit.size).putInt(unit.check).putLong(unit.tag);
+    target.put(checked.array(), Long.BYTES, CHECKED_BYTES - Long.BYTES);
     target.putInt(Checksums.crc32c(checked.array(), 0, CHECKED_BYTES));
   }
 
@@ -265,7 +241,7 @@ public final class ConsumeQueue implements Closeable {
    * @return 1 to {@code max} units
    * @throws IOException also where a unit cannot be repaired or was deleted meanwhile
    */
-  public Units read(long offset, int max) throws IOException {
+  public List<Unit> read(long offset, int max) throws IOException {
     var waiting = tail;
     if (offset >= waiting.first) {
       var from = (int) (offset - waiting.first);
@@ -274,7 +250,7 @@ public final class ConsumeQueue implements Closeable {
         throw new EOFException(
             "%s has no offset %d: it ends at %d.".formatted(directory, offset, maxOffset()));
       }
-      return waiting.part(from, to);
+      return List.of(Arrays.copyOfRange(waiting.units, from, to));
     }
     var count = (int) Math.min(max, waiting.first - offset);
     try {
@@ -291,7 +267,7 @@ public final class ConsumeQueue implements Closeable {
     var start = min;
     for (var offset = from; offset > start.offset; offset--) {
       try {
-        start = new Start(offset, readFile(offset - 1, 1).position[0] + 1);
+        start = new Start(offset, readFile(offset - 1, 1).getFirst().position + 1);
       } catch (DamagedLogException | EOFException e) {
         LOG.debug("Also damaged: {}", e.getMessage());
       }
@@ -301,10 +277,10 @@ public final class ConsumeQueue implements Closeable {
     disk.createDirectories(directory);
     source.scan(
         start.position,
-        (position, size, tag) -> {
+        (position, size, check, tag) -> {
           var chunk = chunkOf(next.get());
           var unit = ByteBuffer.allocate(UNIT_BYTES);
-          encode(unit, next.get(), position, size, tag);
+          encode(unit, next.get(), new Unit(position, size, check, tag));
           chunk.file.write(unit.flip(), (next.get() - chunk.first) * UNIT_BYTES);
           written.add(chunk.file);
           return next.incrementAndGet() < to;
@@ -323,7 +299,7 @@ public final class ConsumeQueue implements Closeable {
     throw new IOException("%s has no offset %d any more.".formatted(directory, offset));
   }
 
-  private Units readFile(long offset, int count) throws IOException {
+  private List<Unit> readFile(long offset, int count) throws IOException {
     var chunk = chunkOf(offset);
     var lastChunk = chunkOf(offset + count - 1);
     if (lastChunk.first > offset) {
@@ -332,15 +308,13 @@ public final class ConsumeQueue implements Closeable {
     var bytes = ByteBuffer.allocate(count * UNIT_BYTES);
     chunk.file.read(bytes, (offset - chunk.first) * UNIT_BYTES);
     bytes.flip();
-    var units = new Units(offset, count, new long[count], new int[count], new long[count]);
+    var units = new ArrayList<Unit>(count);
     var checked = ByteBuffer.allocate(CHECKED_BYTES);
     for (var i = 0; i < count; i++) {
       checked
           .putLong(0, offset + i)
           .put(Long.BYTES, bytes.array(), i * UNIT_BYTES, CHECKED_BYTES - Long.BYTES);
-      units.position[i] = bytes.getLong();
-      units.size[i] = bytes.getInt();
-      units.tag[i] = bytes.getLong();
+      units.add(new Unit(bytes.getLong(), bytes.getInt(), bytes.getInt(), bytes.getLong()));
       if (bytes.getInt() != Checksums.crc32c(checked.array(), 0, CHECKED_BYTES)) {
         throw new DamagedLogException(
             "The unit of offset %d in %s is damaged.".formatted(offset + i, chunk.path));
@@ -351,7 +325,7 @@ public final class ConsumeQueue implements Closeable {
 
   /** Returns the position in the log of the message at an offset; fails like {@link #read}. */
   public long positionAt(long offset) throws IOException {
-    return read(offset, 1).position[0];
+    return read(offset, 1).getFirst().position;
   }
 
   /** Returns the offset of the first message at or after a position of the log. */

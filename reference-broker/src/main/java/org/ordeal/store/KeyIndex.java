@@ -347,7 +347,7 @@ public final class KeyIndex implements Closeable {
     var keys = new Active();
     source.scan(
         run.firstPosition,
-        (position, _, hash) -> {
+        (position, _, _, hash) -> {
           if (position < end) {
             keys.add(hash, position);
           }

@@ -4,10 +4,10 @@ import java.io.IOException;
 
 /** Source from which a derived file is built again: its entries, in the order of the log. */
 public interface LogScan {
-  /** Receives a message's position, size and the hash of its tag or of one of its keys. */
+  /** Receives a message's position, size, checksum, and the hash of its tag or of a key. */
   interface Visitor {
     /** Returns whether to go on. */
-    boolean visit(long position, int size, long hash) throws IOException;
+    boolean visit(long position, int size, int check, long hash) throws IOException;
   }
 
   /** Visits the messages from a position on. */

@@ -9,6 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.store.ConsumeQueue.Unit;
 
 class DerivedFilesTest {
   private static final int PER_FILE = 256;
@@ -19,7 +20,7 @@ class DerivedFilesTest {
   private static ConsumeQueue filled(Disk disk, int units) {
     var queue = ConsumeQueue.create(disk, QUEUE, PER_FILE, NO_LOG);
     for (var i = 0; i < units; i++) {
-      assertThat(queue.append(i * 100L, 90, i % 3)).isEqualTo(i);
+      assertThat(queue.append(new Unit(i * 100L, 90, -i, i % 3))).isEqualTo(i);
     }
     return queue;
   }
@@ -30,11 +31,10 @@ class DerivedFilesTest {
     try (var queue = filled(disk, 1000)) {
       queue.save(600);
       for (var offset : new long[] {0, 599, 600, 999}) {
-        var units = queue.read(offset, 10);
-        assertThat(units.first()).isEqualTo(offset);
-        assertThat(units.position()[0]).isEqualTo(offset * 100);
+        assertThat(queue.read(offset, 10))
+            .startsWith(new Unit(offset * 100, 90, (int) -offset, offset % 3));
       }
-      assertThat(queue.read(598, 10).count()).isEqualTo(2);
+      assertThat(queue.read(598, 10)).hasSize(2);
       assertThatThrownBy(() -> queue.read(1000, 1)).isInstanceOf(IOException.class);
     }
   }
@@ -49,9 +49,9 @@ class DerivedFilesTest {
     try (var queue =
         ConsumeQueue.open(disk.powerLoss(new Random(1), 0.5), QUEUE, PER_FILE, 0, 700, NO_LOG)) {
       assertThat(queue.maxOffset()).isEqualTo(700);
-      assertThat(queue.append(70_000, 90, 0)).isEqualTo(700);
+      assertThat(queue.append(new Unit(70_000, 90, 0, 0))).isEqualTo(700);
       queue.save(701);
-      assertThat(queue.read(700, 1).position()[0]).isEqualTo(70_000);
+      assertThat(queue.positionAt(700)).isEqualTo(70_000);
     }
   }
 
@@ -73,7 +73,7 @@ class DerivedFilesTest {
     try (var queue = filled(disk, 100)) {
       queue.save(100);
       disk.flipBit(QUEUE.resolve("%020d".formatted(0)), 50 * ConsumeQueue.UNIT_BYTES + 7, 3);
-      assertThat(queue.read(49, 1).position()[0]).isEqualTo(4900);
+      assertThat(queue.positionAt(49)).isEqualTo(4900);
       assertThatThrownBy(() -> queue.read(50, 1)).hasMessageContaining("damaged");
     }
   }
@@ -138,13 +138,13 @@ class DerivedFilesTest {
     }
     try (var queue = ConsumeQueue.open(disk, QUEUE, units, 0, 600, NO_LOG)) {
       for (var i = 600; i < 900; i++) {
-        queue.append(i * 100L, 90, 0);
+        queue.append(new Unit(i * 100L, 90, 0, 0));
       }
       queue.save(900);
     }
     try (var queue = ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, 900, NO_LOG)) {
       for (var i = 0; i < 900; i++) {
-        assertThat(queue.read(i, 32).position()[0]).isEqualTo(i * 100L);
+        assertThat(queue.read(i, 32).getFirst().position()).isEqualTo(i * 100L);
       }
     }
 

@@ -28,6 +28,7 @@ import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.ConsumeQueue;
+import org.ordeal.store.ConsumeQueue.Unit;
 import org.ordeal.store.Disk;
 import org.ordeal.store.KeyIndex;
 import org.ordeal.store.LogScan;
@@ -199,7 +200,7 @@ public final class AppliedStore implements Closeable {
             makeDurable(image());
           }
           var queue = queueFor(fields.topic(), fields.queueId(), index);
-          var offset = queue.append(position, size, fields.tagHash());
+          var offset = queue.append(new Unit(position, size, fields.check(), fields.tagHash()));
           pendingUnits.incrementAndGet();
           fields.keys().forEach(key -> keys.add(KeyIndex.hash(fields.topic(), key), position));
           for (var listener : listeners) {
@@ -260,7 +261,7 @@ public final class AppliedStore implements Closeable {
               throw new IOException("Messages of " + key + " have expired during its repair.");
             }
             return !key.equals(new QueueKey(fields.topic(), fields.queueId()))
-                || visitor.visit(at, size, fields.tagHash());
+                || visitor.visit(at, size, fields.check(), fields.tagHash());
           });
     };
   }
@@ -271,7 +272,7 @@ public final class AppliedStore implements Closeable {
         (fields, position, size) -> {
           var more = true;
           for (var key : fields.keys()) {
-            more &= visitor.visit(position, size, KeyIndex.hash(fields.topic(), key));
+            more &= visitor.visit(position, size, 0, KeyIndex.hash(fields.topic(), key));
           }
           return more;
         });

@@ -233,9 +233,16 @@ public final class MessageCodec {
    *
    * @param properties the encoded properties
    * @param size bytes of the message, as the sum of its parts
+   * @param check the checksum before the message
    */
   record IndexFields(
-      String topic, int queueId, long storeMillis, String properties, ByteBuffer body, int size) {
+      String topic,
+      int queueId,
+      long storeMillis,
+      String properties,
+      ByteBuffer body,
+      int size,
+      int check) {
 
     /** The value of a property, or null. */
     @Nullable String property(String name) {
@@ -295,7 +302,14 @@ public final class MessageCodec {
     at += topicLength;
     var properties = text(buffer, start + at + 2, buffer.getShort(start + at));
     at += 2 + buffer.getShort(start + at);
-    return new IndexFields(topic, buffer.getInt(start + 12), storeMillis, properties, body, at);
+    return new IndexFields(
+        topic,
+        buffer.getInt(start + 12),
+        storeMillis,
+        properties,
+        body,
+        at,
+        buffer.getInt(start - CRC_BYTES));
   }
 
   private static String text(ByteBuffer buffer, int start, int length) {

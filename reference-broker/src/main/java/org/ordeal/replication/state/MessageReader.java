@@ -11,6 +11,7 @@ import org.ordeal.replication.api.Replica;
 import org.ordeal.store.BinarySearch;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.ConsumeQueue;
+import org.ordeal.store.ConsumeQueue.Unit;
 import org.ordeal.store.KeyIndex;
 import org.ordeal.store.UnrepairedException;
 
@@ -93,23 +94,22 @@ public record MessageReader(CommitLog log, AppliedStore store) {
   private Fetch fetchFrom(
       ConsumeQueue queue, long offset, int maxMessages, int maxBytes, Replica.TagFilter filter)
       throws IOException {
-    var wanted = new ArrayList<Unit>();
+    var wanted = new ArrayList<Wanted>();
     var bytes = 0L;
     var next = offset;
     var end = Math.min(queue.maxOffset(), offset + MAX_UNITS);
     var full = false;
     while (next < end && !full) {
       var units = queue.read(next, (int) Math.min(end - next, Math.clamp(maxMessages, 32, 1024)));
-      for (var i = 0; i < units.count(); i++) {
-        if (filter.matches(units.tag()[i])) {
+      for (var unit : units) {
+        if (filter.matches(unit.tag())) {
           full =
-              wanted.size() >= maxMessages
-                  || (!wanted.isEmpty() && bytes + units.size()[i] > maxBytes);
+              wanted.size() >= maxMessages || (!wanted.isEmpty() && bytes + unit.size() > maxBytes);
           if (full) {
             break;
           }
-          wanted.add(new Unit(next, units.position()[i], units.size()[i]));
-          bytes += units.size()[i];
+          wanted.add(new Wanted(next, unit));
+          bytes += unit.size();
         }
         next++;
       }
@@ -126,33 +126,32 @@ public record MessageReader(CommitLog log, AppliedStore store) {
         queue.maxOffset());
   }
 
-  /** A message: its offset in the queue, where it lies, its size. */
-  private record Unit(long offset, long position, int size) {
+  /** A message and its offset in the queue. */
+  private record Wanted(long offset, Unit unit) {
     long end() {
-      return position + size;
+      return unit.position() + unit.size();
     }
   }
 
-  private byte[] readAll(List<Unit> units, int bytes) throws IOException {
+  private byte[] readAll(List<Wanted> wanted, int bytes) throws IOException {
     var result = ByteBuffer.allocate(bytes);
-    for (var from = 0; from < units.size(); ) {
-      var first = units.get(from);
-      var start = first.position - MessageCodec.CRC_BYTES;
+    for (var from = 0; from < wanted.size(); ) {
+      var start = wanted.get(from).unit.position() - MessageCodec.CRC_BYTES;
       var contiguous = log.contiguousBytes(start);
       var to = from + 1;
-      while (to < units.size()
-          && units.get(to).position - units.get(to - 1).end() <= MAX_GAP_BYTES
-          && units.get(to).end() - start <= Math.min(MAX_READ_BYTES, contiguous)) {
+      while (to < wanted.size()
+          && wanted.get(to).unit.position() - wanted.get(to - 1).end() <= MAX_GAP_BYTES
+          && wanted.get(to).end() - start <= Math.min(MAX_READ_BYTES, contiguous)) {
         to++;
       }
-      var run = read(log, start, Math.toIntExact(units.get(to - 1).end() - start));
-      for (var unit : units.subList(from, to)) {
-        var at = (int) (unit.position - start);
-        if (!MessageCodec.intact(run, at, unit.size)) {
-          run.put(at, checked(unit.position, unit.size), MessageCodec.CRC_BYTES, unit.size);
+      var run = read(log, start, Math.toIntExact(wanted.get(to - 1).end() - start));
+      for (var one : wanted.subList(from, to)) {
+        var at = (int) (one.unit.position() - start);
+        if (!holds(run, at, one.unit)) {
+          run.put(at, checked(one.unit), MessageCodec.CRC_BYTES, one.unit.size());
         }
-        MessageCodec.fillOffsets(run, at, unit.offset, unit.position);
-        result.put(run.array(), run.arrayOffset() + at, unit.size);
+        MessageCodec.fillOffsets(run, at, one.offset, one.unit.position());
+        result.put(run.array(), run.arrayOffset() + at, one.unit.size());
       }
       from = to;
     }
@@ -170,21 +169,24 @@ public record MessageReader(CommitLog log, AppliedStore store) {
     }
   }
 
-  /** Returns a message with its checksum before it; null where the two do not match. */
-  private @Nullable ByteBuffer intact(long position, int size) throws IOException {
-    var bytes = read(log, position - MessageCodec.CRC_BYTES, MessageCodec.CRC_BYTES + size);
-    return MessageCodec.intact(bytes, MessageCodec.CRC_BYTES, size) ? bytes : null;
+  /** Returns whether the message of a unit begins at an index, intact and with its checksum. */
+  private static boolean holds(ByteBuffer bytes, int at, Unit unit) {
+    return bytes.getInt(at - MessageCodec.CRC_BYTES) == unit.check()
+        && MessageCodec.intact(bytes, at, unit.size());
   }
 
-  private ByteBuffer checked(long position, int size) throws IOException {
-    var bytes = intact(position, size);
-    if (bytes == null) {
-      log.repairs().repair(position, position + 1);
-      bytes = intact(position, size);
-    }
-    if (bytes == null) {
-      throw new IOException(
-          "The message at position %d does not match its checksum.".formatted(position));
+  private ByteBuffer withChecksum(long position, int size) throws IOException {
+    return read(log, position - MessageCodec.CRC_BYTES, MessageCodec.CRC_BYTES + size);
+  }
+
+  private ByteBuffer checked(Unit unit) throws IOException {
+    var bytes = withChecksum(unit.position(), unit.size());
+    if (!holds(bytes, MessageCodec.CRC_BYTES, unit)) {
+      log.repairs().repair(unit.position(), unit.position() + 1);
+      bytes = withChecksum(unit.position(), unit.size());
+      if (!holds(bytes, MessageCodec.CRC_BYTES, unit)) {
+        throw new IOException("The message of " + unit + " does not match its checksum.");
+      }
     }
     return bytes;
   }
@@ -207,8 +209,8 @@ public record MessageReader(CommitLog log, AppliedStore store) {
     if (start < log.minPosition() || position >= store.appliedEnd()) {
       return null;
     }
-    var whole = intactAt(position);
-    if (whole == null) {
+    var found = queuedAt(position);
+    if (found == null) {
       // Callers take a missing message for an expired one, so damage must be ruled out.
       try {
         log.repairs().repair(position, position + 1);
@@ -217,14 +219,19 @@ public record MessageReader(CommitLog log, AppliedStore store) {
           throw e;
         }
       }
-      whole = intactAt(position);
+      found = queuedAt(position);
     }
+    return found;
+  }
+
+  private @Nullable Found queuedAt(long position) throws IOException {
+    var whole = intactAt(position);
     if (whole == null) {
       return null;
     }
     var fields = MessageCodec.fields(whole, MessageCodec.CRC_BYTES);
     var queue = store.queue(fields.topic(), fields.queueId());
-    var offset = queue == null ? -1 : offsetOf(queue, position);
+    var offset = queue == null ? -1 : offsetOf(queue, position, fields.check());
     if (offset < 0) {
       return null;
     }
@@ -241,14 +248,15 @@ public record MessageReader(CommitLog log, AppliedStore store) {
     var size = head.getInt(0);
     var magic = head.getInt(Integer.BYTES);
     var plausible = size >= 0 && size <= Math.min(there, MAX_MESSAGE_BYTES);
-    return plausible && (magic == MessageCodec.MAGIC_V1 || magic == MessageCodec.MAGIC_V2)
-        ? intact(position, size)
-        : null;
+    var known = magic == MessageCodec.MAGIC_V1 || magic == MessageCodec.MAGIC_V2;
+    var bytes = plausible && known ? withChecksum(position, size) : null;
+    return bytes != null && MessageCodec.intact(bytes, MessageCodec.CRC_BYTES, size) ? bytes : null;
   }
 
-  private static long offsetOf(ConsumeQueue queue, long position) throws IOException {
+  private static long offsetOf(ConsumeQueue queue, long position, int check) throws IOException {
     var offset = queue.offsetFrom(position);
-    return offset < queue.maxOffset() && queue.positionAt(offset) == position ? offset : -1;
+    var unit = offset < queue.maxOffset() ? queue.read(offset, 1).getFirst() : null;
+    return unit != null && unit.position() == position && unit.check() == check ? offset : -1;
   }
 
   /** See {@link Replica#messagesByKey}. */
@@ -280,8 +288,7 @@ public record MessageReader(CommitLog log, AppliedStore store) {
     if (offset < queue.minOffset() || offset >= queue.maxOffset()) {
       return -1;
     }
-    var units = queue.read(offset, 1);
-    var bytes = checked(units.position()[0], units.size()[0]);
+    var bytes = checked(queue.read(offset, 1).getFirst());
     return MessageCodec.fields(bytes, MessageCodec.CRC_BYTES).storeMillis();
   }
 
