@@ -121,7 +121,7 @@ final class Healing implements AutoCloseable {
         scrubbed = check(Math.max(scrubbed, store.log().minPosition()), SCRUB_BYTES);
       }
       if (!baseChecked) {
-        store.repairBase();
+        store.checkpoints().repairBase(store.log().minPosition()); // A new member needs it.
         baseChecked = true;
       }
     } catch (IOException e) {

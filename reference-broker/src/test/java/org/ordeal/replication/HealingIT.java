@@ -213,6 +213,49 @@ class HealingIT {
     assertHeals();
   }
 
+  /** Copies one record over the next one of the same size, as a misdirected write does. */
+  private void misdirect(int member, int message) throws IOException {
+    var segment = segments(store(member)).getFirst();
+    var text = text(List.of(segment));
+    var from = text.lastIndexOf("ORDL", text.indexOf(acknowledged.get(message - 1)));
+    var to = text.lastIndexOf("ORDL", text.indexOf(acknowledged.get(message)));
+    try (var file = new FileSystemDisk().open(segment)) {
+      file.write(ByteBuffer.wrap(Files.readAllBytes(segment), from, to - from), to);
+    }
+    assertThat(text(store(member))).doesNotContain(acknowledged.get(message));
+  }
+
+  @Test
+  void shouldNotServeAnIntactMessageThatWasWrittenToTheWrongPlace() throws Exception {
+    start(0, 1, 2);
+    send(10);
+    awaitApplied();
+    clock.advance(Duration.ZERO); // The check of the whole log is over.
+    misdirect(0, 5);
+    misdirect(1, 5);
+
+    assertThat(servesAll(Objects.requireNonNull(running.get(0)))).isTrue();
+    assertThat(
+            Objects.requireNonNull(running.get(1)).messagesByKey("T", "k5", 9, 0, Long.MAX_VALUE))
+        .extracting(found -> Drafts.body(ByteBuffer.wrap(found)))
+        .containsExactly("body-005");
+  }
+
+  @Test
+  void shouldExpireSegmentsAlthoughTheirBaseImagesAreDamaged() throws Exception {
+    start(0, 1, 2);
+    send(60);
+    awaitApplied();
+    clock.advance(Duration.ZERO);
+    for (var file : files(store(0).resolve("state"))) {
+      if (file.getFileName().toString().startsWith("base-")) {
+        Files.write(file, new byte[3]);
+      }
+    }
+    clock.advance(Drafts.RETENTION.plusDays(1));
+    until(() -> segments(store(0)).size() == 1);
+  }
+
   @Test
   void shouldWaitForTheOnlyCopyOfAnEntryThatAFollowerNeeds() throws Exception {
     start(0, 1, 2);

@@ -219,8 +219,21 @@ class RetentionTest {
       fill(replica);
       var recent = Files.createFile(root.resolve("n0/given-up/4-5-6"));
       awaitDeletionBeyond(replica, 100);
+      clock.advance(Duration.ZERO);
       copies.forEach(name -> assertThat(root.resolve("n0/" + name)).doesNotExist());
       assertThat(recent).exists();
+    }
+  }
+
+  @Test
+  void shouldDeleteWhatWasSetAsideOnAQuietBrokerToo() throws Exception {
+    try (var _ = open(Drafts.members(1))) {
+      var copy = Files.createDirectories(root.resolve("n0/commitlog/lost-1"));
+      Files.setLastModifiedTime(copy, FileTime.fromMillis(clock.millis() - 2_000));
+      clock.advance(Drafts.RETENTION.minusSeconds(3));
+      assertThat(copy).as("older than the log, but not expired").exists();
+      clock.advance(Duration.ofSeconds(3));
+      assertThat(copy).doesNotExist();
     }
   }
 }

@@ -39,12 +39,14 @@ public final class Checkpoints {
   private final Disk disk;
   private final Path directory;
   private final ReplicaConfig.FileSizes sizes;
+  private final List<LogPeer> peers;
   private final NavigableMap<Long, StateImage> unsavedBases = new TreeMap<>();
   private volatile @Nullable StateImage newest;
   private volatile boolean failing;
   private volatile long onDisk;
 
-  Checkpoints(Disk disk, Path directory, ReplicaConfig.FileSizes sizes) {
+  Checkpoints(Disk disk, Path directory, ReplicaConfig.FileSizes sizes, List<LogPeer> peers) {
+    this.peers = peers;
     this.sizes = sizes;
     this.disk = disk;
     this.directory = directory;
@@ -56,11 +58,6 @@ public final class Checkpoints {
    */
   public @Nullable StateImage newest() {
     return newest;
-  }
-
-  /** The index of the newest checkpoint on disk, 0 where there is none. */
-  long indexOnDisk() {
-    return onDisk;
   }
 
   /** Returns whether the last checkpoint failed; it is tried again at the next interval. */
@@ -146,7 +143,7 @@ public final class Checkpoints {
   }
 
   /** Replaces a missing or damaged base image by that of a peer. */
-  void repairBase(long position, List<LogPeer> peers) throws IOException {
+  public void repairBase(long position) throws IOException {
     var answers = new ArrayList<LogPeer.Holding>();
     for (var others = peers.iterator(); base(position) == null; ) {
       if (!others.hasNext()) {
@@ -189,12 +186,14 @@ public final class Checkpoints {
     return directory.resolve(BASE + "%020d".formatted(position));
   }
 
-  /** Returns the newest of these segments that is followed by a base image, or null. */
-  CommitLog.@Nullable ClosedSegment newestWithBase(List<CommitLog.ClosedSegment> segments)
-      throws IOException {
+  /** Returns the newest of these segments for whose end a base image can be had, or null. */
+  CommitLog.@Nullable ClosedSegment newestWithBase(List<CommitLog.ClosedSegment> segments) {
     for (var segment : segments.reversed()) {
-      if (base(segment.end()) != null) {
+      try {
+        repairBase(segment.end());
         return segment;
+      } catch (IOException e) {
+        LOG.warn("The segment before position {} is kept: {}", segment.end(), e.getMessage());
       }
     }
     return null;

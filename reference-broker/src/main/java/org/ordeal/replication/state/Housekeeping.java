@@ -159,16 +159,20 @@ public final class Housekeeping implements AutoCloseable {
               .checkpoints()
               .newestWithBase(
                   deletable.stream().filter(segment -> segment.nextIndex() <= applied).toList());
-      if (last == null || !store.isPrepared()) {
-        return;
+      if (last != null && store.isPrepared()) {
+        // No step needs free space, or a thread of JRaft: those wait while the disk is full.
+        log.force();
+        var snapshot = store.checkpoints().snapshotAt(log, last.nextIndex());
+        log.truncatePrefix(last.nextIndex());
+        if (compact.test(snapshot)) {
+          deleteBefore(log, last.end());
+        }
       }
-      // No step needs free space, or a thread of JRaft: those wait while the disk is full.
-      log.force();
-      var snapshot = store.checkpoints().snapshotAt(log, last.nextIndex());
-      log.truncatePrefix(last.nextIndex());
-      if (compact.test(snapshot)) {
-        deleteBefore(log, last.end());
-      }
+      // A copy goes by its own age, or with a segment that began after the copy was made.
+      var expired =
+          Math.max(now - storage.retention().toMillis(), last == null ? 0 : log.createdMillis());
+      deleteCopies(config.commitLogDirectory(), "lost-.*|.*\\.damaged", expired);
+      deleteCopies(config.directory().resolve(AbandonedEntries.DIRECTORY), ".*", expired);
     } catch (IOException e) {
       LOG.error("Old segments could not be deleted: {}", e.toString());
     }
@@ -184,12 +188,10 @@ public final class Housekeeping implements AutoCloseable {
       }
       store.checkpoints().deleteBasesBefore(log.minPosition());
     }
-    deleteCopies(config.commitLogDirectory(), "lost-.*|.*\\.damaged", log.createdMillis());
-    deleteCopies(config.directory().resolve(AbandonedEntries.DIRECTORY), ".*", log.createdMillis());
     LOG.info("Deleted old segments; the log begins at {} now.", log.minPosition());
   }
 
-  /** Deletes records that were set aside before the oldest segment began: they have expired too. */
+  /** Deletes the records that were set aside before a time. */
   private void deleteCopies(Path directory, String names, long beforeMillis) throws IOException {
     for (var name : store.disk().list(directory)) {
       if (name.matches(names)

@@ -82,7 +82,7 @@ public final class ReplicaStore implements Closeable {
     this.listeners = listeners;
     this.onFailure = onFailure;
     this.checkpoints =
-        new Checkpoints(disk, config.directory().resolve("state"), config.storage().files());
+        new Checkpoints(disk, config.directory().resolve("state"), config.storage().files(), peers);
     disk.createDirectories(config.directory());
     SnapshotInstall.finish(disk, config, logOptions());
     this.files = openFiles(logOptions(onDamage));
@@ -134,7 +134,7 @@ public final class ReplicaStore implements Closeable {
     try {
       var stateless = opened.log.minPosition() > 0 && opened.applied.appliedIndex() == 0;
       if (stateless) {
-        checkpoints.repairBase(opened.log.minPosition(), peers);
+        checkpoints.repairBase(opened.log.minPosition());
       }
       var gaps = peers.isEmpty() ? List.<Long>of() : opened.log.gaps();
       for (var gap : gaps) {
@@ -165,11 +165,6 @@ public final class ReplicaStore implements Closeable {
   /** Returns false while damage keeps JRaft from using the log. */
   public boolean isPrepared() {
     return prepared;
-  }
-
-  /** Repairs the state with which the log begins: a new member needs it. */
-  public void repairBase() throws IOException {
-    checkpoints.repairBase(log().minPosition(), peers);
   }
 
   /**

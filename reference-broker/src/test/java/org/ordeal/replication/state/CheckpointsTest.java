@@ -275,7 +275,8 @@ class CheckpointsTest {
     }
     try (var store = open(disk)) {
       assertThat(store.applied().keys().find(KeyIndex.hash("T", "k77"), 2)).hasSize(1);
-      assertThat(store.checkpoints().indexOnDisk()).isEqualTo(harm == Harm.NONE ? 100 : 0);
+      assertThat(disk.exists(config.directory().resolve("state/state-%020d".formatted(100))))
+          .isEqualTo(harm == Harm.NONE);
     }
   }
 
