@@ -253,7 +253,7 @@ public final class LivenessCheck {
       if (op.startNanos() >= lastServedNanos.getOrDefault(any, Long.MIN_VALUE)) {
         unserved.merge(any, one, Unserved::and);
       }
-      if (served.contains(request) && !restarting) {
+      if (served.contains(request)) {
         outages.merge(request, one, Unserved::and);
       }
     }
@@ -305,6 +305,7 @@ public final class LivenessCheck {
       anomalies.removeIf(refusal -> !refusal.operations().get(0).byNemesis());
     } else if (event instanceof BrokersRestarted restart) {
       restarting = !restart.complete();
+      current = null; // Until the recovery, it is Ordeal that keeps the brokers from serving.
     } else if (event instanceof NodeStarted start && !restarting) {
       exited(start.node(), line);
     }

@@ -51,6 +51,15 @@ public final class HistorySketch {
     return this;
   }
 
+  /** Adds a line of the nemesis. */
+  public HistorySketch event(double second, OperationType type, String f, @Nullable Object value) {
+    long nanos = Math.round(second * SECOND);
+    operations.add(
+        new Operation(
+            operations.size(), nanos, Operation.NEMESIS, type, f, value, null, null, null));
+    return this;
+  }
+
   /** Names the queue of what is added from here on. */
   public HistorySketch on(String key) {
     queue = key;

@@ -52,6 +52,27 @@ class LivenessCheckTest {
     assertThat(inconclusive(history, false)).hasSize(servedLater ? 0 : 1);
   }
 
+  /** A real run ended before the first long poll after Ordeal's own restart had returned. */
+  @ParameterizedTest
+  @CsvSource({"20, 0", "5, 1", "40, 1"})
+  void shouldNotBlameTheBrokersForRequestsDuringOurOwnRestart(int from, int gaps) throws Exception {
+    HistorySketch history = sent(10).add(3, "pop", 0L, OperationType.OK, answer("pop", 10));
+    for (int second = 4; second < 50; second++) {
+      switch (second) {
+        case 19 -> history.event(second, OperationType.INVOKE, "restart-brokers", null);
+        case 22 -> history.event(second, OperationType.INFO, "restart-brokers", null);
+        case 30 ->
+            history.event(second, OperationType.INFO, "recovery", Map.of("unrecovered", List.of()));
+        default -> {}
+      }
+      if (from <= second && second < from + 9) {
+        history.add(second + 0.5, "pop", 0L, OperationType.FAIL, 0L);
+      }
+    }
+
+    assertThat(inconclusive(history, false)).hasSize(gaps);
+  }
+
   @Test
   void shouldDoubtARunThatAcknowledgedNothing() throws Exception {
     HistorySketch refused = history().add(5, "send", "m1", OperationType.FAIL, "m1");
