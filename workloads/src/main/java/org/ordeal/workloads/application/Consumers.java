@@ -37,7 +37,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 /**
  * The members that one client node has in the consumer groups. They outlive each load, as an
  * application outlives a fault, and record all that they do. What they do with a message follows
- * from its value and the seed.
+ * from its value, their group and the seed.
  */
 public final class Consumers implements AutoCloseable {
 
@@ -214,9 +214,9 @@ public final class Consumers implements AutoCloseable {
         Objects.requireNonNullElseGet(idle.poll(), environment.recorder()::newProcess);
     List<Object> held = List.of(message.offset(), message.value());
     process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
-    int choice =
-        Filter.hash(
-            seed + message.value(), 3, subscription.kind() == ConsumerKind.ORDERLY_POP ? 8 : 30);
+    // Each group fails on other messages, so that a retry is pending at nearly every moment.
+    int choices = subscription.kind() == ConsumerKind.ORDERLY_POP ? 8 : 30;
+    int choice = Filter.hash(seed + subscription.group() + message.value(), 3, choices);
     if (subscription.kind().isOrderly()) {
       // A queue that changes its owner too early is then in two hands for long enough to be seen.
       LockSupport.parkNanos(Duration.ofMillis(choice == 2 ? 200 : 1).toNanos());
