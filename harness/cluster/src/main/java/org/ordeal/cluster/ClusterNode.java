@@ -68,4 +68,9 @@ public interface ClusterNode extends TargetNode {
         .flatMap(process -> process.info().totalCpuDuration())
         .orElse(Duration.ZERO);
   }
+
+  /** Returns whether its last process ended by SIGKILL or SIGTERM, which none sends to itself. */
+  default boolean wasSignalled() {
+    return List.of(137, 143).contains(exitCode().orElse(0));
+  }
 }

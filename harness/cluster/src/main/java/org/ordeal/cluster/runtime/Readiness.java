@@ -23,6 +23,7 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.InconclusiveReason.Kind;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
@@ -203,6 +204,7 @@ record Readiness(Launch launch, ServingCluster cluster) {
       failIfAnyEnded(cluster.nodes().stream().filter(Readiness::ended).toList());
       if (!routed) {
         throw new ClusterException(
+            Kind.NOT_SERVING,
             "The NameServer %s names no leader of the group %s after %d s, though every node serves; the nodes' logs are in %s."
                 .formatted(
                     server.name(),
@@ -242,7 +244,9 @@ record Readiness(Launch launch, ServingCluster cluster) {
     message.append(lines.isEmpty() ? " It logged nothing." : " Its last log lines:");
     lines.forEach(line -> message.append("\n  ").append(line));
     message.append("\nAll its files are in ").append(node.directory()).append('.');
-    return new ClusterException(message.toString());
+    boolean portTaken = message.indexOf("already in use") >= 0;
+    boolean ours = member.kind() == NodeKind.CLIENT || node.wasSignalled() || portTaken;
+    return new ClusterException(ours ? Kind.HARNESS : Kind.NOT_SERVING, message.toString());
   }
 
   private static Duration remaining(long begun) {

@@ -34,6 +34,7 @@ import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.InconclusiveReason.Kind;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
@@ -332,7 +333,8 @@ class ProcessClusterIT {
   @Test
   void shouldShowTheLastLogLinesOfANodeThatDiesAtStart(@TempDir Path other) {
     assertThatThrownBy(() -> launch("n1", other))
-        .isInstanceOf(ClusterException.class)
+        .isInstanceOfSatisfying(
+            ClusterException.class, e -> assertThat(e.kind).isEqualTo(Kind.NOT_SERVING))
         .hasMessageContaining("broker n1 ended")
         .hasMessageContaining("exit code 3")
         .hasMessageContaining("the toy's store is broken beyond repair");

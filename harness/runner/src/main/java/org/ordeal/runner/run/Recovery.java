@@ -39,9 +39,6 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
   /** Time after which a broker that still starts is left to register by itself. */
   private static final Duration START = Duration.ofSeconds(20);
 
-  /** Exit codes after SIGKILL and SIGTERM, which no process sends to itself. */
-  private static final Set<Integer> SIGNALLED = Set.of(137, 143);
-
   /**
    * State of the cluster after the recovery.
    *
@@ -84,8 +81,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
                         ? "exit code " + node.exitCode().getAsInt()
                         : "exit code unknown");
         ended.add(message);
-        if (SIGNALLED.contains(node.exitCode().orElse(0))
-            && node.member().kind() != NodeKind.CLIENT) {
+        if (node.wasSignalled() && node.member().kind() != NodeKind.CLIENT) {
           harness =
               message + " Something else on this machine killed it, perhaps for lack of memory.";
         }

@@ -207,7 +207,7 @@ public final class Run {
       } catch (InterruptedException ended) {
         facts.addInconclusive(ENDED);
       } catch (ClusterException failed) {
-        facts.addInconclusive(String.valueOf(failed.getMessage()));
+        facts.addInconclusive(failed.kind, String.valueOf(failed.getMessage()));
       } catch (EnvironmentException refused) {
         if (!interruption.asked()) {
           throw refused;
