@@ -154,15 +154,16 @@ final class CaseRetries {
   }
 
   /**
-   * Returns the differences of a try. If its case races a clock, the try also counts as late when
-   * it ran beside all other cases, or took longer than one that passed.
+   * Returns the differences of a try. If its case races a clock, the try counts as late from that
+   * step on when it ran beside all other cases, or took longer than one that passed.
    */
   private static List<Difference> evidence(Try one, Try deciding) {
     List<Difference> differences = new ArrayList<>(one.result.comparison().differences());
     boolean slow =
         one.number == 0 || one.result.seconds() > deciding.result.seconds() + SLOWER_SECONDS;
-    if (slow && !deciding.differs() && one.transcript.conformanceCase().racesAClock()) {
-      differences.add(new Difference(1, "awaited", "in time", "perhaps too late"));
+    int race = one.transcript.conformanceCase().firstRaceWithAClock();
+    if (slow && !deciding.differs() && race > 0) {
+      differences.add(new Difference(race, "awaited", "in time", "perhaps too late"));
     }
     return differences;
   }

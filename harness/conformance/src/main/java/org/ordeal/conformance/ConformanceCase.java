@@ -1,5 +1,6 @@
 package org.ordeal.conformance;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,19 +45,20 @@ public record ConformanceCase(
   }
 
   /**
-   * Returns whether a late request can get another answer, since the broker's clock has run on.
-   * Cases with a race or a restart are written to allow for that.
+   * Returns the number, from 1, of the first step whose answer can change if it comes late, since
+   * the broker's clock has run on; 0 for none. Cases with a race or a restart allow for lateness.
    */
-  boolean racesAClock() {
+  int firstRaceWithAClock() {
     List<Step> all = Stream.concat(given.stream(), steps.stream()).toList();
-    return events().isEmpty()
-        && all.stream().noneMatch(step -> step.call().equals("race"))
-        && all.stream()
-            .anyMatch(
-                step ->
-                    step.options().begin()
-                        || step.options().window().repeatMillis() > 0
-                        || STARTS_A_CLOCK.matcher(step.call() + step.arguments()).find());
+    int first = Iterables.indexOf(all, ConformanceCase::startsAClock);
+    boolean allows = !events().isEmpty() || all.stream().anyMatch(one -> one.call().equals("race"));
+    return first < 0 || allows ? 0 : Math.max(1, first + 1 - given.size());
+  }
+
+  private static boolean startsAClock(Step step) {
+    return step.options().begin()
+        || step.options().window().repeatMillis() > 0
+        || STARTS_A_CLOCK.matcher(step.call() + step.arguments()).find();
   }
 
   List<SharedStep> events() {

@@ -165,4 +165,12 @@ class CaseRetriesTest {
     assertThat(verdict(results(Map.of("case", new int[] {1, 0, 1, 0, 0}), pop).getFirst()))
         .isEqualTo(Verdict.FAIL);
   }
+
+  @Test
+  void shouldNotExcuseAWrongAnswerBeforeTheClockHasStarted() throws Exception {
+    Step[] steps = {Step.read("send"), Step.read("pop")};
+
+    assertThat(verdict(results(Map.of("case", new int[] {1, 0, 0, 0}), steps).getFirst()))
+        .isEqualTo(Verdict.FAIL);
+  }
 }
