@@ -72,6 +72,9 @@ class KnownImagesTest {
           revived-queue-entries | SINGLE | DAMAGED_STORE | commit-log | {"damage":"wrong-entry"} | |
           new | SINGLE | DAMAGED_STORE | queue | {"damage":"wrong-entry"} | |
           timer-loop | SINGLE | DOES_NOT_START | | {"logLine":"OutOfMemoryError"} | LOST timerlog/000 |
+          timer-loop | SINGLE | DAMAGED_STORE | | {"damage":"broken-timers"} | LOST timerlog/000 |
+          new | SINGLE | DAMAGED_STORE | | {"damage":"broken-timers"} | |
+          new | SINGLE | DAMAGED_STORE | | {"damage":"broken-timers"} | LOST commitlog/000 |
           new | SINGLE | DOES_NOT_START | | {"logLine":"OutOfMemoryError"} | LOST commitlog/000 |
           new | SINGLE | DOES_NOT_START | | {"logLine":"NullPointerException"} | LOST timerlog/000 |
           new | SINGLE | NOT_DURABLE | | {} | |

@@ -53,7 +53,6 @@ public final class ExistenceCheck extends DescribedCheck {
   @Override
   protected CheckResult judge(History history, CheckBudget budget) {
     AnomalyCollector anomalies = new AnomalyCollector(history);
-    FaultTimeline faults = FaultTimeline.of(history);
     Map<String, Integer> deletedAt = new HashMap<>();
     history
         .all(NameChangeOp.class)
@@ -74,7 +73,7 @@ public final class ExistenceCheck extends DescribedCheck {
         NameChangeOp deletion = confirmed.get(key);
         if (deletion != null && deletion.completedAt() < listing.invokedAt()) {
           confirmed.remove(key);
-          report(anomalies, faults, deletion, listing, before, STILL_LISTED);
+          report(anomalies, history, deletion, listing, before, STILL_LISTED);
         }
       }
       Iterator<NameChangeOp> changes = pending.getOrDefault(listing.key(), List.of()).iterator();
@@ -88,7 +87,7 @@ public final class ExistenceCheck extends DescribedCheck {
                 && deletedAt.getOrDefault(change.name(), Integer.MAX_VALUE) < listing.completedAt();
         String wrong = undone ? null : contradiction(change, known);
         if (wrong != null) {
-          report(anomalies, faults, change, listing, before, wrong);
+          report(anomalies, history, change, listing, before, wrong);
         } else if (change.completedAt() > before) {
           anomalies.end(
               change.completion(),
@@ -147,13 +146,15 @@ public final class ExistenceCheck extends DescribedCheck {
   /** Reports a change that still showed in the listing invoked at {@code listedAt}, if any. */
   private static void report(
       AnomalyCollector anomalies,
-      FaultTimeline faults,
+      History history,
       NameChangeOp change,
       ListNamesOp listing,
       int listedAt,
       String what) {
     AnomalyKind kind = change.creates() ? AnomalyKind.VANISHED : AnomalyKind.RESURRECTED;
     int names = listing.names().size();
+    int stored = change.completedAt();
+    int intact = Math.max(stored, listedAt);
     anomalies.add(
         kind,
         listing.key(),
@@ -161,13 +162,12 @@ public final class ExistenceCheck extends DescribedCheck {
             .formatted(listing.key(), names, change.name(), what),
         AnomalyDetails.of(change.name())
             .metadata(MetadataKind.of(change.name()))
+            .with("intactNanos", history.line(intact).time())
             .with("seconds", (listing.endNanos() - change.endNanos()) / 1e9),
         change.completion(),
         listing.completion().withValue(names + " names"));
-    int stored = change.completedAt();
-    var gone =
-        new Disappearance(
-            change.invokedAt(), stored, Math.max(stored, listedAt), listing.completedAt());
-    anomalies.explain(kind, faults.explain(kind, listing.key(), gone), change.completion());
+    var gone = new Disappearance(change.invokedAt(), stored, intact, listing.completedAt());
+    var suspects = FaultTimeline.of(history).explain(kind, listing.key(), gone);
+    anomalies.explain(kind, suspects, change.completion());
   }
 }

@@ -231,6 +231,11 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     return with("sinceNanos", nanos);
   }
 
+  /** Returns when the affected state was last seen intact, if a check has recorded that. */
+  public @Nullable Long intactNanos() {
+    return number("intactNanos");
+  }
+
   /** Returns by when the harm was done, if that is not the time of the last witness. */
   public @Nullable Long untilNanos() {
     return number("untilNanos");

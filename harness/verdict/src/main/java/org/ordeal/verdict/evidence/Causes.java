@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,6 +54,10 @@ public final class Causes {
   /** These need their own cause: a known loss must not explain all else that its fault took. */
   private static final Set<AnomalyKind> OWN_LOSSES =
       Set.of(NEVER_DELIVERED, COMMITTED_MISSING, NEVER_ASKED, VANISHED, RESURRECTED);
+
+  /** Requests that a loss explains only if they came between its first and its last message. */
+  private static final Set<AnomalyKind> OF_REQUESTS =
+      Set.of(AnomalyKind.RECALLED_VISIBLE, AnomalyKind.GROUP_OFFSET_REGRESSION);
 
   /** The value that clients record for a message of another queue. */
   private static final Pattern MISPLACED = Pattern.compile("misplaced:(\\S+/\\d+):([\\w#]+)");
@@ -240,9 +245,9 @@ public final class Causes {
     Failure.Span acknowledged = null;
     String message;
     if (Blame.MISSING.contains(kind) && blame.send(example.anomaly()) != null) {
-      takeConsequences(alike, found, counts);
       var times = alike.stream().mapToLong(Incident::fromNanos).summaryStatistics();
       acknowledged = new Failure.Span(times.getMin(), times.getMax());
+      takeConsequences(alike, found, counts);
       long consumed = count(alike.stream().filter(blame::wasConsumed).toList());
       message =
           (example.fault() == null ? "With %s: ".formatted(noFault()) : "")
@@ -282,6 +287,8 @@ public final class Causes {
         messages(loss.stream().filter(one -> one.isIn(Incident.LogPart.SHADOWED)));
     Set<String> queues = loss.stream().map(one -> one.anomaly().key()).collect(toSet());
     FaultRecord fault = loss.getFirst().fault();
+    var times = loss.stream().mapToLong(Incident::fromNanos).summaryStatistics();
+    LongPredicate meanwhile = nanos -> times.getMin() <= nanos && nanos <= times.getMax();
     Predicate<Incident> follows =
         one ->
             messages.contains(one.anomaly().details().message())
@@ -290,6 +297,7 @@ public final class Causes {
                 || (one.kind() == AnomalyKind.TRUNCATED && queues.contains(one.anomaly().key()))
                 || (Objects.equals(one.fault(), fault)
                     && !OWN_LOSSES.contains(one.kind())
+                    && (!OF_REQUESTS.contains(one.kind()) || meanwhile.test(one.fromNanos()))
                     && (one.anomaly().explanation() != null
                         || one.kind() == AnomalyKind.CONSUMED_THEN_LOST));
     found.forEach(

@@ -95,6 +95,10 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
 
     private static final ZoneOffset LOG_ZONE = ZoneOffset.ofHours(8);
 
+    /** Anomalies whose trace counts only in the logs of the node that shows them. */
+    private static final Set<AnomalyKind> OF_ONE_NODE =
+        Set.of(AnomalyKind.NOT_SERVING, AnomalyKind.GONE_AFTER_RESTART, AnomalyKind.DAMAGED_STORE);
+
     /** Returns whether a failure has the symptom, and its run the kind of fault and the trace. */
     boolean resembles(Failure failure, Results results, Recognizer run) {
       return failure
@@ -174,8 +178,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
     private boolean isTraced(Pattern sought, Incident one, Recognizer run) {
       AnomalyDetails details = one.anomaly().details();
       if (sought.namedGroups().isEmpty()) {
-        boolean own =
-            one.kind() == AnomalyKind.NOT_SERVING || one.kind() == AnomalyKind.GONE_AFTER_RESTART;
+        boolean own = OF_ONE_NODE.contains(one.kind()) || (fault != null && fault.onNode());
         String master =
             one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED
                 ? one.facts().get(Incident.Aspect.NODE)
@@ -260,8 +263,10 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    *     the fault was healed
    * @param afterKillSeconds one of its nodes was killed at most so long before, and kept its page
    *     cache
-   * @param lasts whether it may also have come into being after the fault
-   * @param onNode whether the fault hit the node that shows the anomaly
+   * @param lasts whether it may also have come into being, or been seen intact, after the fault
+   * @param onNode whether the fault hit the node that shows the anomaly; the trace must then be in
+   *     the logs of that node
+   * @param newLeader whether another broker than before led after the fault
    * @param withinSeconds the last witness of each occurrence is at most so far from the fault
    */
   public record DefectTrigger(
@@ -273,6 +278,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       @Nullable Integer afterKillSeconds,
       boolean lasts,
       boolean onNode,
+      boolean newLeader,
       @Nullable Integer withinSeconds) {
 
     /** A deposed master acknowledges until it hears of its successor, some heartbeats later. */
@@ -336,8 +342,9 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       long start = fault.startNanos();
       long from = one.fromNanos();
       long shown = one.anomaly().shownNanos();
+      long intact = Objects.requireNonNullElse(one.anomaly().details().intactNanos(), from);
       return start <= one.toNanos()
-          && (lasts || from - AFTER_HEALING_NANOS <= fault.lastNanos())
+          && (lasts || intact - AFTER_HEALING_NANOS <= fault.lastNanos())
           && (sinceSeconds == null
               || faultFreeNanos(from, start, run) <= SECONDS.toNanos(sinceSeconds))
           && (afterSeconds == null
@@ -371,6 +378,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           && (fact == null || !fault.seen(fact).isEmpty())
           && (afterKillSeconds == null
               || followsKill(fault, SECONDS.toNanos(afterKillSeconds), run))
+          && (!newLeader || proof.leaderChanged())
           && hitEnough(proof, run);
     }
 

@@ -238,7 +238,7 @@
   signatures:
     runs:
       - anomalies: [lost]
-        fault: {effects: [drops-unsynced], hits: GROUP, sinceSeconds: 10}
+        fault: {effects: [drops-unsynced], hits: GROUP, newLeader: true, sinceSeconds: 10}
         message: NEWEST
   fact: ON_SOME_DISKS
   remedy:
@@ -778,6 +778,7 @@
     images:
       - anomalies: [damaged-store]
         match: {store: broken-timers}
+        file: timerlog/\d+
       - anomalies: [does-not-start] # the loop filled the heap before the store was checked
         match: {log: OutOfMemoryError}
         file: timerlog/\d+
@@ -1758,10 +1759,8 @@
         fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 0, lasts: true}
       - anomalies: [divergence] # the stale entries take the place of later messages
         match: [{observed: absent}, {observed: short-queue}]
+        trace: this is usually happened on the old leader
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0, lasts: true, onNode: true}
-      - anomalies: [damaged-store]
-        match: [{store: wrong-entry}]
-        fault: {effects: [ends-process], hits: BROKER, lasts: true, onNode: true}
       - anomalies: [damaged-store]
         match: [{store: wrong-entry}]
         trace: this is usually happened on the old leader

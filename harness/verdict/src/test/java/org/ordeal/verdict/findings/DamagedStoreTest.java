@@ -62,6 +62,14 @@ class DamagedStoreTest {
         .contains("new");
   }
 
+  /** In the first run, n1 has dropped a tail of its log. In the second, no broker has. */
+  @Test
+  void shouldBlameOtherQueuesOnlyForTheStoreOfABrokerThatDroppedATail() throws IOException {
+    assertThat(labels(damaged("signatures/stale-route", DamageKind.WRONG_ENTRY)))
+        .contains("other-queues");
+    assertThat(labels(damaged("signatures/held-messages", DamageKind.WRONG_ENTRY))).contains("new");
+  }
+
   @Test
   void shouldNotHideOtherDamageBehindAKnownDefect() throws IOException {
     assertThat(labels(damaged("findings/short-queues", DamageKind.REUSED_OFFSET)))

@@ -48,6 +48,9 @@ class RecognitionTest {
 
   private static final Path RUNS = Path.of("src/test/findings");
 
+  /** An excerpt whose logs were not kept. */
+  private static final String WITHOUT_TRACE = "other-queues.excerpt";
+
   @TempDir private Path directory;
 
   static List<String> runs() throws IOException {
@@ -55,9 +58,18 @@ class RecognitionTest {
       return runs.filter(
               run -> !Files.exists(run.resolve("evidence.json")) || run.endsWith("deleted-group"))
           .map(run -> run.getFileName().toString())
+          .filter(run -> !run.equals(WITHOUT_TRACE))
           .sorted()
           .toList();
     }
+  }
+
+  @Test
+  void shouldBlameOtherQueuesForAbsentMessagesOnlyIfTheBrokerHasDroppedATail() throws IOException {
+    assertThat(ids(WITHOUT_TRACE, "At offset", "At the offset")).containsExactly("new");
+    log("[TRUNCATE] truncatePos=7 != maxPos=9, this is usually happened on the old leader");
+
+    assertThat(changedIds()).containsExactly("other-queues");
   }
 
   /** A second run of a finding is named {@code ID.WORD}. */
@@ -492,14 +504,16 @@ class RecognitionTest {
   /** No run of these is stored: the loss of another run is moved to their circumstances. */
   @ParameterizedTest
   @CsvSource({
-    "dledger, 3, dledger-unsynced",
-    "dledger, 5, last-copy",
-    "dledger, 6, new",
-    "controller, 3, truncated-synced",
-    "controller, 5, new",
-    "single, 3, new"
+    "dledger, 3, false, dledger-unsynced",
+    "dledger, 5, false, last-copy",
+    "dledger, 6, false, new",
+    "controller, 3, true, truncated-synced",
+    "controller, 3, false, new",
+    "controller, 5, false, new",
+    "single, 3, false, new"
   })
-  void shouldTellLossesOfPowerApart(String topology, int groupSize, String id) throws IOException {
+  void shouldTellLossesOfPowerApart(String topology, int groupSize, boolean newLeader, String id)
+      throws IOException {
     Results cut = results("epoch-file");
     long start = cut.faults().getFirst().startNanos();
     Failure.Span lastSecond = new Failure.Span(start - 1_000_000_000, start);
@@ -519,7 +533,9 @@ class RecognitionTest {
         directory.resolve("run.json"), info.replace("\"controller\"", '"' + topology + '"'));
     Files.writeString(
         directory.resolve("results.json"),
-        results.replace("\"groupSize\" : 3", "\"groupSize\" : " + groupSize));
+        results
+            .replace("\"groupSize\" : 3", "\"groupSize\" : " + groupSize)
+            .replace("\"leaderChanged\" : false", "\"leaderChanged\" : " + newLeader));
 
     assertThat(changedIds()).containsExactly(id);
   }
