@@ -1,5 +1,9 @@
 package org.ordeal.campaigns.gate;
 
+import static org.ordeal.history.AnomalyKind.CONSUMED_THEN_LOST;
+import static org.ordeal.history.AnomalyKind.INCONSISTENT_OFFSET;
+import static org.ordeal.history.AnomalyKind.NONMONOTONIC_OFFSET;
+import static org.ordeal.history.AnomalyKind.TRUNCATED;
 import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
 import static org.ordeal.history.InconclusiveReason.Kind.MISTIMED_FAULT;
@@ -62,6 +66,10 @@ record JudgedRun(
           INCOMPLETE_READ,
           UNDECIDED_CHECK,
           FAULT_WITHOUT_EVIDENCE);
+
+  /** Anomalies that a loss causes, and that are no loss themselves. */
+  private static final Set<AnomalyKind> OF_A_CUT_LOG =
+      Set.of(INCONSISTENT_OFFSET, NONMONOTONIC_OFFSET, TRUNCATED, CONSUMED_THEN_LOST);
 
   /** The harm that a rule can tolerate in a run that it counts. */
   enum Tolerance implements Labeled {
@@ -172,10 +180,11 @@ record JudgedRun(
    */
   boolean lacksItsCause() {
     var kinds = results.inconclusive().stream().map(InconclusiveReason::kind).toList();
-    var back = Optional.of(AnomalyKind.NONMONOTONIC_OFFSET);
+    var back = Optional.of(NONMONOTONIC_OFFSET);
     var others = results.failures().stream().filter(one -> one.known() == null).toList();
     return kinds.containsAll(List.of(InconclusiveReason.Kind.HARNESS, INCOMPLETE_READ))
         && others.stream().anyMatch(one -> one.resembles() != null)
+        && others.stream().allMatch(one -> one.kind().filter(OF_A_CUT_LOG::contains).isPresent())
         // Offsets that are used again also go back.
         && others.stream().allMatch(one -> one.resembles() != null || one.kind().equals(back))
         && others.stream()

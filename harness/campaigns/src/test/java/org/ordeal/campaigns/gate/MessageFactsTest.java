@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.history.AnomalyKind;
@@ -276,6 +277,42 @@ class MessageFactsTest {
         .map(
             other -> run.during(run.results().withFailures(List.of(effect, other))).lacksItsCause())
         .containsExactly(true, false);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOST", "VANISHED", "NEVER_DELIVERED"})
+  void shouldNotReplaceAnInterruptedRunThatHasSeenALossItself(AnomalyKind kind) {
+    JudgedRun run = judge(CASES.resolve("interrupted"));
+    Failure effect =
+        run.results().failures().stream()
+            .filter(one -> one.resembles() != null)
+            .findAny()
+            .orElseThrow();
+    var loss =
+        new Failure("Gone.", Map.of(kind, 1L), List.of(), null, null, null, null, effect.evidence())
+            .unrecognised(effect.resembles(), null);
+
+    assertThat(run.during(run.results().withFailures(List.of(loss))).lacksItsCause()).isFalse();
+  }
+
+  /** In the real run, two of the six recalls came just before the power loss, and were not lost. */
+  @Test
+  void shouldChargeRecallsOutsideALostPartOfTheLogToTheirOwnDefect() {
+    JudgedRun judged = judge(FINDINGS.resolveSibling("signatures/controller-restarts"));
+
+    assertThat(AcceptedDefect.anomalies("ignored-recall", judged)).isEqualTo(6);
+  }
+
+  @Test
+  void shouldNotBlameAFailOverForATopicThatWasListedAfterIt() throws IOException {
+    copy(FINDINGS.resolveSibling("signatures/controller-restarts"));
+    String inLastListing = "(\"time\":258742358716,.*)\"topic/ordeal-churn-2153-46\",";
+    edit("history.jsonl.gz", text -> text.replaceAll(inLastListing, "$1"));
+
+    assertThat(judge(run).results().failures())
+        .filteredOn(one -> one.known() == null)
+        .singleElement()
+        .matches(one -> one.anomalies().equals(Map.of(AnomalyKind.VANISHED, 1L)));
   }
 
   @Test
