@@ -73,7 +73,7 @@ final class PopHandler {
     this.timed = timed;
     this.node = node;
     this.held = new LongPolls<>(node.clock(), deadlines, this::serve);
-    node.replica().onArrival((topic, _, _) -> arrived(topic));
+    node.replica().onArrival((topic, _, _) -> held.resume(topic, _ -> true));
     deadlines.repeat(SEARCH_PERIOD, () -> held.resumeAll(this::mayFind));
   }
 
@@ -153,10 +153,6 @@ final class PopHandler {
                     exchange.reply(AppendResponses.answer(made));
                   }
                 });
-  }
-
-  private void arrived(String topic) {
-    held.resume(topic, _ -> true);
   }
 
   /** Frees a queue for other requests, and resumes the pops that may now find something. */
