@@ -4,13 +4,17 @@ import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Linux's error numbers, as far as a file system gives them (the same on x86-64 and arm64). */
+/**
+ * Linux's error numbers, as far as a file system gives them (the same on x86-64 and arm64). Users
+ * name them in faults, so {@link #number} reads all fields by reflection.
+ */
 public final class Errno {
   public static final int EPERM = 1;
   public static final int ENOENT = 2;
   public static final int EINTR = 4;
   public static final int EIO = 5;
   public static final int EAGAIN = 11;
+  public static final int ENOMEM = 12;
   public static final int EACCES = 13;
   public static final int EBUSY = 16;
   public static final int EEXIST = 17;
@@ -31,6 +35,7 @@ public final class Errno {
   public static final int EOPNOTSUPP = 95;
   public static final int ECONNABORTED = 103;
   public static final int ENOTCONN = 107;
+  public static final int ETIMEDOUT = 110;
   public static final int ESTALE = 116;
   public static final int EDQUOT = 122;
 
