@@ -230,10 +230,13 @@ class RetentionTest {
     try (var _ = open(Drafts.members(1))) {
       var copy = Files.createDirectories(root.resolve("n0/commitlog/lost-1"));
       Files.setLastModifiedTime(copy, FileTime.fromMillis(clock.millis() - 2_000));
+      var tail = Files.createFile(root.resolve("n0/commitlog/0.damaged"));
+      Files.setLastModifiedTime(tail, FileTime.fromMillis(1)); // A rename keeps the time.
       clock.advance(Drafts.RETENTION.minusSeconds(3));
       assertThat(copy).as("older than the log, but not expired").exists();
       clock.advance(Duration.ofSeconds(3));
       assertThat(copy).doesNotExist();
+      assertThat(tail).as("younger than a segment that is kept").exists();
     }
   }
 }

@@ -168,11 +168,13 @@ public final class Housekeeping implements AutoCloseable {
           deleteBefore(log, last.end());
         }
       }
-      // A copy goes by its own age, or with a segment that began after the copy was made.
-      var expired =
-          Math.max(now - storage.retention().toMillis(), last == null ? 0 : log.createdMillis());
-      deleteCopies(config.commitLogDirectory(), "lost-.*|.*\\.damaged", expired);
-      deleteCopies(config.directory().resolve(AbandonedEntries.DIRECTORY), ".*", expired);
+      // A tail that was set aside goes with the segments of its time. A whole log may hold older
+      // segments than the present log, so it also goes by its own age.
+      var begun = last == null ? 0 : log.createdMillis();
+      deleteCopies(config.commitLogDirectory(), ".*\\.damaged", begun);
+      deleteCopies(config.directory().resolve(AbandonedEntries.DIRECTORY), ".*", begun);
+      var expired = now - storage.retention().toMillis();
+      deleteCopies(config.commitLogDirectory(), "lost-.*", Math.max(begun, expired));
     } catch (IOException e) {
       LOG.error("Old segments could not be deleted: {}", e.toString());
     }
