@@ -295,12 +295,12 @@ class MessageFactsTest {
     assertThat(run.during(run.results().withFailures(List.of(loss))).lacksItsCause()).isFalse();
   }
 
-  /** In the real run, two of the six recalls came just before the power loss, and were not lost. */
+  /** In the real run, the power loss met two of the six recalls. Only one was as new as its loss. */
   @Test
   void shouldChargeRecallsOutsideALostPartOfTheLogToTheirOwnDefect() {
     JudgedRun judged = judge(FINDINGS.resolveSibling("signatures/controller-restarts"));
 
-    assertThat(AcceptedDefect.anomalies("ignored-recall", judged)).isEqualTo(6);
+    assertThat(AcceptedDefect.anomalies("ignored-recall", judged)).isEqualTo(5);
   }
 
   @Test

@@ -55,7 +55,7 @@ public final class Causes {
   private static final Set<AnomalyKind> OWN_LOSSES =
       Set.of(NEVER_DELIVERED, COMMITTED_MISSING, NEVER_ASKED, VANISHED, RESURRECTED);
 
-  /** Requests that a loss explains only if they came between its first and its last message. */
+  /** Requests that a loss explains only if they were made at the time of its messages. */
   private static final Set<AnomalyKind> OF_REQUESTS =
       Set.of(AnomalyKind.RECALLED_VISIBLE, AnomalyKind.GROUP_OFFSET_REGRESSION);
 
@@ -288,7 +288,8 @@ public final class Causes {
     Set<String> queues = loss.stream().map(one -> one.anomaly().key()).collect(toSet());
     FaultRecord fault = loss.getFirst().fault();
     var times = loss.stream().mapToLong(Incident::fromNanos).summaryStatistics();
-    LongPredicate meanwhile = nanos -> times.getMin() <= nanos && nanos <= times.getMax();
+    // A request that was sent just before the first lost message may be the first lost record.
+    LongPredicate meanwhile = at -> times.getMin() - Proofs.SECOND <= at && at <= times.getMax();
     Predicate<Incident> follows =
         one ->
             messages.contains(one.anomaly().details().message())

@@ -110,6 +110,18 @@ class CausesTest {
             Map.of(AnomalyKind.STALE_READ, 1L));
   }
 
+  /** The witness of the recall is at 35 s. */
+  @ParameterizedTest
+  @CsvSource({"35.5, 1", "38, 2", "32, 2"})
+  void shouldPutARecallUnderALossOnlyIfItWasInTheLostPart(double lostAt, int causes)
+      throws Exception {
+    AnomalyKind[] kinds = {AnomalyKind.LOST, AnomalyKind.RECALLED_VISIBLE};
+    var why = List.of(explained(kinds[0], 1), explained(kinds[1], 1));
+    CheckResult check = check(Map.of("lost", 1L, "recalled-visible", 1L), why, kinds);
+
+    assertThat(failures(new HistorySketch().sent(lostAt, 7), List.of(CUT), check)).hasSize(causes);
+  }
+
   /** Else a known defect that loses messages would hide a new one. */
   @Test
   void shouldNotPutWhatAnotherFaultDidUnderALoss() throws Exception {
