@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
@@ -38,6 +39,10 @@ record Readiness(Launch launch, ServingCluster cluster) {
 
   /** Timeout from launch until every node serves and every group has a registered leader. */
   private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
+  /** Words by which a log blames the machine, or the small heap that Ordeal gives a server. */
+  private static final Pattern OF_MACHINE =
+      Pattern.compile("already in use|OutOfMemory|insufficient memory");
 
   private static final int LOG_LINES = 25;
   private static final Duration POLL = Duration.ofMillis(50);
@@ -244,8 +249,10 @@ record Readiness(Launch launch, ServingCluster cluster) {
     message.append(lines.isEmpty() ? " It logged nothing." : " Its last log lines:");
     lines.forEach(line -> message.append("\n  ").append(line));
     message.append("\nAll its files are in ").append(node.directory()).append('.');
-    boolean portTaken = message.indexOf("already in use") >= 0;
-    boolean ours = member.kind() == NodeKind.CLIENT || node.wasSignalled() || portTaken;
+    boolean ours =
+        member.kind() == NodeKind.CLIENT
+            || node.wasSignalled()
+            || OF_MACHINE.matcher(message).find();
     return new ClusterException(ours ? Kind.HARNESS : Kind.NOT_SERVING, message.toString());
   }
 
