@@ -295,12 +295,23 @@ class MessageFactsTest {
     assertThat(run.during(run.results().withFailures(List.of(loss))).lacksItsCause()).isFalse();
   }
 
-  /** In the real run, the power loss met two of the six recalls. Only one was as new as its loss. */
+  /**
+   * In the real run, the power loss met two of the six recalls. Only one was as new as its loss.
+   */
   @Test
   void shouldChargeRecallsOutsideALostPartOfTheLogToTheirOwnDefect() {
     JudgedRun judged = judge(FINDINGS.resolveSibling("signatures/controller-restarts"));
 
     assertThat(AcceptedDefect.anomalies("ignored-recall", judged)).isEqualTo(5);
+  }
+
+  @Test
+  void shouldBlameTheStartOfABrokerOnlyIfItFailedToRecordAPop() throws IOException {
+    copy(FINDINGS.resolveSibling("signatures/early-pops"));
+    assertThat(labels(judge(run))).containsExactly("early-pops");
+    edit("evidence.json", text -> text.replace("writeRecords", "deleteRecords"));
+
+    assertThat(labels(judge(run))).containsExactly("");
   }
 
   @Test

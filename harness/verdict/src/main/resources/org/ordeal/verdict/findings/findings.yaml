@@ -377,6 +377,62 @@
       upstream: "#10985 报告了读取失败后的类似丢失。"
       trial: popConsumerKVServiceEnable=true（同时设置 popConsumerKVServiceInit=true）在一次运行中避免了该缺陷。Master 拒绝了 31 次重试，每次都重新排期，该运行通过。该服务把状态保存在本地 RocksDB 中。唯一一次带故障切换的运行没有丢失重试，但因机器过忙，结论为 `unknown`。
 
+- id: early-pops
+  title: With pops in RocksDB, a pop during the start of a broker drops its messages
+  assessment:
+    harm: UNDELIVERED
+    likelihood: OCCASIONAL
+    needs: A broker with popConsumerKVServiceEnable=true starts again, while consumers still have its address and messages wait for them.
+    guarantee: *at-least-once
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": popConsumerKVServiceEnable, unless: {enablePopBufferMerge: "true"}}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        match: [{consumer: pop}, {consumer: push-pop}]
+        trace: at \S+PopConsumerRocksdbStore\.writeRecords
+        fault: {effects: [ends-process], hits: LEADER}
+  fact: IN_LOG
+  remedy:
+    text: Set enablePopBufferMerge=true, so that a pop first records its messages in memory. With popCkStayBufferTime=0, these records move to RocksDB within a second.
+    properties: {enablePopBufferMerge: "true", popCkStayBufferTime: "0"}
+    trial: With these settings, the run below passed once, and the broker answered pops during its start.
+  analysis:
+    effect: The pop gets no answer, and its consumer group never gets these messages.
+    cause: |-
+      `BrokerController.startBasicService` opens the ports (line 1852 in 5.5.1) before it opens the RocksDB of pops (line 1898). A pop in between finds messages, and `PopConsumerService` moves the position of the group behind them (line 194). It then tries to record them as invisible (line 432), which fails with a `NullPointerException`.
+
+      Nothing moves the position back, and no record brings the messages again. The next pop commits an offset behind them.
+    seen: First seen on a busy machine, without slow syncs, where 3 messages never came. The run below slows the opening of RocksDB, and dropped 9 messages.
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, nameServers: 1, properties: {popConsumerKVServiceInit: "true", popConsumerKVServiceEnable: "true"}}
+      load: {workload: pop, rate: 20, clients: 1}
+      faults:
+        recoveryMillis: 20000
+        script:
+          rounds:
+            - - {fault: "slow-fsync:leader@latency_ms=300@path=kvStore/**", durationMillis: 15000}
+              - {fault: "kill:leader", delayMillis: 2000, durationMillis: 100}
+    diagram: |
+      Note over Broker: ports are open, RocksDB is not
+      Consumer->>Broker: pop
+      Note over Broker: position moves on, record fails
+      Consumer->>Broker: pop again, and get later messages
+    chinese:
+      title: Pop 状态存入 RocksDB 时，Broker 启动期间的 Pop 会丢弃其消息
+      effect: 该次 Pop 得不到应答，其消费组再也收不到这些消息。
+      cause: |-
+        `BrokerController.startBasicService` 先打开端口（5.5.1 第 1852 行），之后才打开存放 Pop 状态的 RocksDB（第 1898 行）。在此期间到达的 Pop 找到消息后，`PopConsumerService` 把消费组的位置移到这些消息之后（第 194 行），随后尝试把它们记录为不可见（第 432 行），但因 `NullPointerException` 而失败。
+
+        没有任何机制把位置移回，也没有记录能让这些消息重投。下一次 Pop 会提交位于它们之后的位点。
+      seen: 首次出现在繁忙的机器上，当时没有放慢同步，3 条消息始终未到达。下面的运行放慢了 RocksDB 的打开过程，丢弃了 9 条消息。
+      remedy: 设置 enablePopBufferMerge=true，使 Pop 先在内存中记录其消息。再设置 popCkStayBufferTime=0，这些记录会在一秒内转入 RocksDB。
+      trial: 使用这些设置时，下面的运行通过了一次，Broker 在启动期间应答了 Pop。
+      needs: popConsumerKVServiceEnable=true 的 Broker 再次启动，此时消费者仍持有其地址，且有消息等待消费。
+      guarantee: *at-least-once-zh
+
 - id: refused-timers
   title: Timers in RocksDB are dropped on a full disk, whatever the settings
   assessment:
