@@ -60,6 +60,10 @@ public final class FirstPolicy {
   /** The fault of a run that measures exposure. */
   static final String SLOW_DISKS = "slow-fsync:all@latency_ms=30";
 
+  /** The defects whose remedies the clusters of the transitions get. */
+  private static final String AVOIDED =
+      "timer-loop dropped-timers overdue-timers pooled-commits early-pops";
+
   private static final String NIGHTLY = "nightly";
   private static final String LOG_FILES = HarnessSetting.COMMIT_LOG_FILES.key();
   private static final Pattern ENTRY =
@@ -163,8 +167,7 @@ public final class FirstPolicy {
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == DEFAULT;
         Servers plain = profile == DEFAULT ? alone : cluster;
-        String[] avoided = {"timer-loop", "dropped-timers", "overdue-timers", "pooled-commits"};
-        transitions(avoiding(plain, profile, avoided), profile, daily ? 2 : NIGHTLY);
+        transitions(avoiding(plain, profile, AVOIDED.split(" ")), profile, daily ? 2 : NIGHTLY);
         daily = false;
       }
     }

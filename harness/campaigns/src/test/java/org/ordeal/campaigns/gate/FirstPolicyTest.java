@@ -195,6 +195,7 @@ class FirstPolicyTest {
   @CsvSource({
     "5.5.1, short-queues, recheckReputOffsetFromCq, linearizable-async, true",
     "5.5.1, short-queues, recheckReputOffsetFromCq, acks-dledger-sync, true",
+    "5.5.1, early-pops, popCkStayBufferTime, single-rocksdb, true",
     "5.5.1, stays-full, fileReservedTime, single-rocksdb, true",
     "5.5.1, timer-loop, timerWheelSnapshotFlush, controller, true",
     "5.3.3, timer-loop, timerWheelSnapshotFlush, controller, false"
