@@ -884,7 +884,7 @@
       - anomalies: [never-delivered]
         check: deliveries
         match: [{stage: retry, consumer: push}]
-        most: 10
+        most: 48 # as for pooled-retries; the first policy accepts only 10
         fault: {effects: [drops-unsynced, fails-syncs], hits: LEADER, withinSeconds: 1}
       - anomalies: [never-delivered]
         check: deliveries
@@ -898,7 +898,7 @@
   analysis:
     effect: A push consumer fails to process a message, sends it back for a retry, and commits its offset. The message never comes again.
     cause: "`consumerSendMsgBack` answers before the sync, even with SYNC_FLUSH. It does not wait for a slave either, as the table of acknowledgements shows for SYNC_MASTER. So in controller mode, a fail-over without a power loss drops retries too, even with allAckInSyncStateSet=true."
-    seen: A power loss dropped three retries. A fail-over dropped two, in one of two tries (`benchmarks/retries-at-fail-over.json`).
+    seen: A power loss dropped three retries, and another dropped 25 retries of one batch. A fail-over dropped two, in one of two tries (`benchmarks/retries-at-fail-over.json`).
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single}
@@ -910,7 +910,7 @@
       title: 断电或故障切换会丢失消费失败消息的重试
       effect: Push 消费者退回一条消息并提交位点。该消息再也不会投递。
       cause: 即使使用 SYNC_FLUSH，`consumerSendMsgBack` 也在刷盘之前应答。SYNC_MASTER 的确认表显示，它同样不等待 Slave。因此在 Controller 模式下，即使设置 allAckInSyncStateSet=true，不断电的故障切换也会丢失重试。
-      seen: 一次断电丢失了三次重试。两次故障切换试验中，有一次丢失了两次重试（`benchmarks/retries-at-fail-over.json`）。
+      seen: 一次断电丢失了三次重试，另一次丢失了同一批消息的 25 次重试。两次故障切换试验中，有一次丢失了两次重试（`benchmarks/retries-at-fail-over.json`）。
       remedy: 尚无已知对策。
       needs: 消费者刚退回消息，Master 就断电或被 Controller 替换。
       guarantee: *at-least-once-zh
