@@ -61,8 +61,8 @@ public final class FirstPolicy {
   static final String SLOW_DISKS = "slow-fsync:all@latency_ms=30";
 
   /** The defects whose remedies the clusters of the transitions get. */
-  private static final String AVOIDED =
-      "timer-loop dropped-timers overdue-timers pooled-commits early-pops";
+  private static final List<String> AVOIDED =
+      List.of("timer-loop", "dropped-timers", "overdue-timers", "pooled-commits", "early-pops");
 
   private static final String NIGHTLY = "nightly";
   private static final String LOG_FILES = HarnessSetting.COMMIT_LOG_FILES.key();
@@ -122,7 +122,7 @@ public final class FirstPolicy {
     }
     clusters.removeIf(cluster -> !has(system, cluster));
     FirstPolicy policy = new FirstPolicy(system, clusters);
-    clusters.replaceAll(one -> policy.avoiding(one, DEFAULT, "short-queues"));
+    clusters.replaceAll(one -> policy.avoiding(one, DEFAULT, List.of("short-queues")));
     policy.addProfiles(only == null);
     List<Servers> waiting = new ArrayList<>();
     for (Topology topology : List.of(SYNC_MASTER, DLEDGER, CONTROLLER)) {
@@ -167,7 +167,7 @@ public final class FirstPolicy {
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == DEFAULT;
         Servers plain = profile == DEFAULT ? alone : cluster;
-        transitions(avoiding(plain, profile, AVOIDED.split(" ")), profile, daily ? 2 : NIGHTLY);
+        transitions(avoiding(plain, profile, AVOIDED), profile, daily ? 2 : NIGHTLY);
         daily = false;
       }
     }
@@ -250,7 +250,7 @@ public final class FirstPolicy {
    * remedies of failed-sync and forgotten-keys are not used: these defects take no message here,
    * and the remedies replace the way of writing and of recovery that the rules must test.
    */
-  private Servers avoiding(Servers cluster, Profile profile, String... ids) {
+  private Servers avoiding(Servers cluster, Profile profile, List<String> ids) {
     Map<String, String> properties = new TreeMap<>(cluster.properties());
     for (String id : ids) {
       KnownDefect defect = KnownDefects.named(id).orElseThrow();

@@ -228,6 +228,13 @@ class MessageFactsTest {
     return JudgedRun.of(new StoredRun(path, new RunDirectory(path).info()));
   }
 
+  private static Failure resembling(JudgedRun run) {
+    return run.results().failures().stream()
+        .filter(one -> one.resembles() != null)
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static List<String> labels(JudgedRun judged) {
     return judged.results().failures().stream().map(AcceptedDefect::id).toList();
   }
@@ -264,11 +271,7 @@ class MessageFactsTest {
   void shouldLetAnInterruptedRunBeRepeatedBesideAKnownFailureButNoNewOne() {
     Path path = CASES.resolve("interrupted");
     JudgedRun run = JudgedRun.of(new StoredRun(path, new RunDirectory(path).info()));
-    Failure effect =
-        run.results().failures().stream()
-            .filter(one -> one.resembles() != null)
-            .findFirst()
-            .orElseThrow();
+    Failure effect = resembling(run);
     Failure known =
         new Failure("Early.", Map.of(AnomalyKind.EARLY_DELIVERY, 1L))
             .as(KnownDefects.named("early-timers").orElseThrow().known());
@@ -283,11 +286,7 @@ class MessageFactsTest {
   @EnumSource(names = {"LOST", "VANISHED", "NEVER_DELIVERED"})
   void shouldNotReplaceAnInterruptedRunThatHasSeenALossItself(AnomalyKind kind) {
     JudgedRun run = judge(CASES.resolve("interrupted"));
-    Failure effect =
-        run.results().failures().stream()
-            .filter(one -> one.resembles() != null)
-            .findAny()
-            .orElseThrow();
+    Failure effect = resembling(run);
     var loss =
         new Failure("Gone.", Map.of(kind, 1L), List.of(), null, null, null, null, effect.evidence())
             .unrecognised(effect.resembles(), null);
