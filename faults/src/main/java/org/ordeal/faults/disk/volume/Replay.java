@@ -2,6 +2,8 @@ package org.ordeal.faults.disk.volume;
 
 import static org.ordeal.faults.disk.volume.PagePool.PAGE;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -9,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -19,7 +20,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.libc.PathBytes;
@@ -360,11 +360,7 @@ public final class Replay implements AutoCloseable {
       PowerCut.cut(List.of(new NamedVolume("", volume, 0)), PowerLoss.of(List.of()));
       volume.close();
     } finally {
-      try (Stream<Path> files = Files.walk(scratch)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+      MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 }
