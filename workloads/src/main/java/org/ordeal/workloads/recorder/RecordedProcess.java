@@ -27,11 +27,6 @@ public final class RecordedProcess {
     this.number = number;
   }
 
-  /** Its process number at this moment. */
-  public int number() {
-    return number;
-  }
-
   /**
    * A value that no other process of the run, nor this one again, ever uses: process number and
    * sequence, such as {@code 297#19}.

@@ -74,12 +74,12 @@ class RecorderTest {
   void shouldRetireAProcessWhoseOutcomeNobodyKnows() throws IOException {
     try (Recorder recorder = open()) {
       RecordedProcess process = recorder.newProcess();
-      int before = process.number();
       process.invoke("send", "k", null, "v");
       process.info(null, null, "lost");
-
-      assertThat(process.number()).isGreaterThan(before);
+      process.invoke("send", "k", null, "next");
     }
+
+    assertThat(merged().getLast().process()).isGreaterThan(merged().getFirst().process());
   }
 
   @Test
@@ -125,18 +125,16 @@ class RecorderTest {
 
   @Test
   void shouldContinueProcessNumbersInItsNextLife() throws IOException {
-    RecordedProcess first;
     try (Recorder recorder = open()) {
-      first = recorder.newProcess();
-      first.invoke("send", "k", null, "left open by a kill");
+      recorder.newProcess().invoke("send", "k", null, "left open by a kill");
     }
     try (Recorder recorder = open()) {
       RecordedProcess second = recorder.newProcess();
-      assertThat(second.number()).isGreaterThan(first.number());
       second.invoke("send", "k", null, "after");
       second.ok("n0", List.of(0L, "after"));
     }
 
+    assertThat(merged().getLast().process()).isGreaterThan(merged().getFirst().process());
     assertThat(merged())
         .extracting(Operation::value)
         .containsExactly("left open by a kill", "after", List.of(0L, "after"));
