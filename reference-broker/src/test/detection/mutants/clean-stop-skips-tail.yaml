@@ -11,7 +11,9 @@ code:
         var image = files.applied().image();
         if (image.index() < files.log().lastIndex()) {
           org.ordeal.mutants.Reached.mark();
-          image = image.at(files.log().lastIndex(), files.log().lastTerm());
+          image = new org.ordeal.replication.state.StateImage(
+              files.log().lastIndex(), files.log().lastTerm(), image.endPosition(),
+              image.configuration(), image.queues(), image.tables(), image.keys());
         }
         store.checkpoint(files, image);
 run:

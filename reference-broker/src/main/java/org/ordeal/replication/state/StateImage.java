@@ -48,14 +48,6 @@ public record StateImage(
     return new StateImage(index, term, endPosition, known, queues, tables, keys);
   }
 
-  /**
-   * The same state, seen as that of a later index of which the entries between hold nothing to
-   * apply.
-   */
-  public StateImage at(long laterIndex, long laterTerm) {
-    return new StateImage(laterIndex, laterTerm, endPosition, configuration, queues, tables, keys);
-  }
-
   public byte[] encode() {
     var bytes = new ByteArrayOutputStream();
     try (var out = new DataOutputStream(bytes)) {

@@ -123,7 +123,17 @@ class CheckpointsTest {
   void shouldTakeNoCheckpointOfWhatIsNotWrittenYet() throws Exception {
     try (var store = open(new SimulatedDisk())) {
       apply(store, 1, 20);
-      var ahead = store.applied().image().at(21, 1); // An entry without data needs no own disk.
+      var now = store.applied().image();
+      // An entry without data needs no own disk.
+      var ahead =
+          new StateImage(
+              21,
+              1,
+              now.endPosition(),
+              now.configuration(),
+              now.queues(),
+              now.tables(),
+              now.keys());
       assertThat(store.checkpoint(store.files(), ahead)).isFalse();
       assertThat(store.checkpoints().failing()).isFalse();
     }
