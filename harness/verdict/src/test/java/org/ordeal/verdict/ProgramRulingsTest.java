@@ -62,8 +62,8 @@ class ProgramRulingsTest {
       }
     }
     Files.write(directory.resolve(WireEvent.FILE), events.stream().map(Documents::text).toList());
-    RunSpec spec =
-        run.info().spec().withRequirement(required).withProgram(ProgramSpec.of(List.of("shop")));
+    var shop = Documents.strict("app.json", "{\"command\": [\"shop\"]}", ProgramSpec.class);
+    RunSpec spec = run.info().spec().withRequirement(required).withProgram(shop);
     RunDirectory copy = new RunDirectory(root);
     copy.write(run.info().with(spec, run.info().criteria()));
     copy.write(evidence);

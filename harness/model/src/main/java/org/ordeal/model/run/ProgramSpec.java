@@ -95,11 +95,6 @@ public record ProgramSpec(
     require(processed != null || accepted == null, "--accepted needs --processed.");
   }
 
-  /** Returns the application of one process, of which only the traffic is judged. */
-  public static ProgramSpec of(List<String> command) {
-    return read(command, 1, null, List.of(), null, null, null, null, List.of());
-  }
-
   /** Reads a file's fields, where a command and its instances are the service {@code program}. */
   @JsonCreator
   static ProgramSpec read(

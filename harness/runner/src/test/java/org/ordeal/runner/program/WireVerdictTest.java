@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.ProgramSpec;
+import org.ordeal.model.store.Documents;
 import org.ordeal.verdict.program.ProgramCheck.FaultSpan;
 import org.ordeal.verdict.program.WireEvent;
 import org.ordeal.verdict.program.WireEvent.ClientSeen;
@@ -465,8 +467,9 @@ class WireVerdictTest {
 
   @Test
   void shouldHideTheSecretsOfACommand() {
+    var file = Map.of("command", List.of("shop", "--secret-key", "a", "db://u:b@host"));
     assertThat(
-            ProgramSpec.of(List.of("shop", "--secret-key", "a", "db://u:b@host"))
+            Documents.strict("app.json", Documents.tree(file), ProgramSpec.class)
                 .hidden()
                 .services()
                 .getFirst()

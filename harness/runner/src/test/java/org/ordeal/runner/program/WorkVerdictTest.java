@@ -457,7 +457,8 @@ class WorkVerdictTest {
       wire.events.forEach(log::add);
     }
     Documents.write(QueueReading.file(directory, 0), wire.previous);
-    var spec = stored.info().spec().withProgram(ProgramSpec.of(List.of("shop")));
+    var shop = Documents.strict("app.json", "{\"command\": [\"shop\"]}", ProgramSpec.class);
+    var spec = stored.info().spec().withProgram(shop);
     run.write(stored.info().with(spec, stored.info().criteria()));
     run.write(evidence);
     Files.copy(stored.history(), root.resolve(stored.history().getFileName()));
