@@ -185,12 +185,7 @@ public final class ToxicLink implements ChunkSink {
   }
 
   private boolean anyStageFull() {
-    for (int i = 0; i < stages.size(); i++) {
-      if (stages.get(i).full()) {
-        return true;
-      }
-    }
-    return false;
+    return stages.stream().anyMatch(ToxicStage::full);
   }
 
   Future<?> schedule(long delay, TimeUnit unit, Runnable task) {
