@@ -1,7 +1,8 @@
 package org.ordeal.faults;
 
-import java.util.ArrayList;
-import java.util.Comparator;
+import static java.util.Comparator.comparing;
+
+import com.google.common.collect.ImmutableList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -13,9 +14,7 @@ public final class FaultRegistry {
 
   /** Every fault, by name. */
   public static List<Fault> all() {
-    List<Fault> faults = new ArrayList<>();
-    ServiceLoader.load(Fault.class).forEach(faults::add);
-    return faults.stream().sorted(Comparator.comparing(Fault::name)).toList();
+    return ImmutableList.sortedCopyOf(comparing(Fault::name), ServiceLoader.load(Fault.class));
   }
 
   public static Optional<Fault> named(String name) {
