@@ -3,12 +3,13 @@
 # sends of 200 B and 4 KiB with 1, 16 and 64 threads, a pull of many messages, and the idle memory of 3 + 3,
 # for single and dledger and both flush modes. Both clusters run at once and are measured by turns, so that
 # whatever else the machine does hits both; only the ratios mean something. About 15 minutes.
+# The reference broker runs with a limit of 4,096 open files.
 #
 #   benchmarks/broker-speed.sh [--seconds N] [--messages N] [--large N] [--topologies single,dledger]
 #                              [--flush async,sync] [--beside rocketmq:5.5.0] [--observer-effect N]
 #
-#   --seconds    a cell, for each system; 6
-#   --messages   to pull; 1000000, 0 leaves the pull out
+#   --seconds    a cell, for each system; 6. Pulls get twice as long
+#   --messages   in the topic for pulls and pops; 1000000, 0 leaves both out
 #   --large      measures again after adding N messages in 8,000 queues; try 3000000
 #   --observer-effect   compares Apache RocketMQ with and without Ordeal instead, one after the other. Each
 #                warms up for at most N seconds, and then takes 100 sends a second for --seconds.

@@ -54,10 +54,13 @@ final class BareCluster implements AutoCloseable, Addresses {
       SystemUnderTest system, ClusterSpec spec, Path directory, Path hosts, int firstPort)
       throws IOException {
     var cluster = new BareCluster(directory, spec, firstPort);
+    // The reference broker must work with this limit. Apache's keeps a file open for each queue.
+    List<String> launcher =
+        system.name().equals("reference") ? List.of("prlimit", "--nofile=4096") : List.of();
     try {
       for (PlannedNode member : spec.members()) {
         if (member.kind() != NodeKind.CLIENT) {
-          cluster.start(system.program(spec, member, cluster), member, hosts);
+          cluster.start(launcher, system.program(spec, member, cluster), member, hosts);
         }
       }
     } catch (IOException | RuntimeException e) {
@@ -67,14 +70,15 @@ final class BareCluster implements AutoCloseable, Addresses {
     return cluster;
   }
 
-  private void start(NodeProgram program, PlannedNode member, Path hosts) throws IOException {
+  private void start(List<String> launcher, NodeProgram program, PlannedNode member, Path hosts)
+      throws IOException {
     Path home = directory(member);
     Files.createDirectories(home);
     for (Map.Entry<String, String> file : program.files().entrySet()) {
       Files.createDirectories(home.resolve(file.getKey()).getParent());
       Files.writeString(home.resolve(file.getKey()), file.getValue());
     }
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(launcher);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(program.jvmFlags());
     command.add("-Djdk.net.hosts.file=" + hosts);

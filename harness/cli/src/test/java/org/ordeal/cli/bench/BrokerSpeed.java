@@ -186,13 +186,13 @@ public final class BrokerSpeed {
     }
     if (messages > 0) {
       // The client is common to both: whoever came first would pay for its compilation.
-      alternate(sides, side -> pull(side, messages), 1);
+      alternate(sides, side -> pull(side, 2 * cellMillis), 1);
       row(
           topology,
           flush,
-          store + "pull %,d".formatted(messages),
-          alternate(sides, side -> pull(side, messages), SLICES));
-      alternate(sides, side -> pop(side, cellMillis), 1);
+          store + "pull",
+          alternate(sides, side -> pull(side, cellMillis / 2), SLICES));
+      alternate(sides, side -> pop(side, 2 * cellMillis), 1);
       row(
           topology,
           flush,
@@ -373,8 +373,9 @@ public final class BrokerSpeed {
         });
   }
 
+  /** Pulls all queues for a fixed time, again from their start. Returns the number of messages. */
   @SuppressWarnings("deprecation") // The pull consumer measures the broker, not a rebalance.
-  private static long pull(Side side, long messages) throws Exception {
+  private static long pull(Side side, long millis) throws Exception {
     var consumer = new DefaultMQPullConsumer("speed" + System.nanoTime());
     consumer.setNamesrvAddr(side.cluster.nameServerAddresses());
     consumer.setInstanceName("pull" + System.nanoTime());
@@ -382,19 +383,21 @@ public final class BrokerSpeed {
     consumer.start();
     try {
       var queues = List.copyOf(consumer.fetchSubscribeMessageQueues(PULLED));
+      long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
       return together(
           queues.size(),
           thread -> {
             long got = 0;
             long offset = 0;
-            while (got < messages / QUEUES) {
+            while (System.nanoTime() < until) {
               var result = consumer.pull(queues.get(thread), "*", offset, BATCH);
               if (result.getPullStatus() == PullStatus.FOUND) {
                 got += result.getMsgFoundList().size();
-              } else if (result.getPullStatus() == PullStatus.NO_NEW_MSG) {
-                break;
               }
-              offset = result.getNextBeginOffset();
+              offset =
+                  result.getNextBeginOffset() < result.getMaxOffset()
+                      ? result.getNextBeginOffset()
+                      : 0;
             }
             return got;
           });
