@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
@@ -328,6 +330,20 @@ class ProcessClusterIT {
       }
     }
     return all;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"1 Address already in use", "3 java.lang.OutOfMemoryError", "137 starting"})
+  void shouldBlameTheMachineForATakenPortALackOfMemoryOrAKill(String end, @TempDir Path other)
+      throws IOException {
+    Files.writeString(
+        Files.createDirectories(other.resolve("nodes/n0")).resolve(ToyNode.LAST_WORDS), end);
+
+    assertThatThrownBy(() -> launch("", Topology.SINGLE, 1, other).close())
+        .isInstanceOfSatisfying(
+            ClusterException.class, e -> assertThat(e.kind).isEqualTo(Kind.HARNESS))
+        .hasMessageContaining("broker n0 ended");
   }
 
   @Test

@@ -24,12 +24,20 @@ final class ToyNode {
   /** While this file exists, NameServers know no broker. */
   private static final Path UNREGISTERED = Path.of("../n0/unregistered");
 
+  /** A file with an exit code and a line of the log, with which the node ends at its start. */
+  static final String LAST_WORDS = "last-words";
+
   private static final int REFUSED = 3;
 
   private ToyNode() {}
 
   public static void main(String[] arguments) throws IOException {
     String role = arguments[0];
+    if (Files.exists(Path.of(LAST_WORDS))) {
+      String[] codeAndLine = Files.readString(Path.of(LAST_WORDS)).split(" ", 2);
+      System.out.println(codeAndLine[1]);
+      System.exit(Integer.parseInt(codeAndLine[0]));
+    }
     if (role.equals("broken") || Files.exists(Path.of(UNREADABLE_BY + System.getProperty("toy")))) {
       System.out.println("the toy's store is broken beyond repair");
       System.exit(REFUSED);
