@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.runner.store.StoreReport.StoredAt;
@@ -26,6 +27,10 @@ final class DamageTally {
   final Map<DamageKind, Map<String, Affected>> damages = new EnumMap<>(DamageKind.class);
   final Set<String> notes = new TreeSet<>();
   final Set<String> unread = new TreeSet<>();
+
+  /** The furthest position of the log to which a wrong queue entry reaches. */
+  final LongAccumulator wrongEnd = new LongAccumulator(Math::max, 0);
+
   private long listed;
 
   Affected add(DamageKind kind, String subject) {
@@ -48,6 +53,20 @@ final class DamageTally {
       all.messages.removeLast();
     }
     all.messages.add(message);
+  }
+
+  /**
+   * Returns the cause of a queue's damage. A wrong entry takes the place of messages in its own
+   * queue. In other queues it hides only the messages before its end, where dispatching resumes.
+   */
+  DamageKind cause(DamageKind kind, String queue) {
+    Affected hidden = damages.getOrDefault(DamageKind.HIDDEN_MESSAGE, Map.of()).get(queue);
+    boolean follows =
+        damages.getOrDefault(DamageKind.WRONG_ENTRY, Map.of()).containsKey(queue)
+            || (hidden != null && hidden.messages.getLast().position() < wrongEnd.get());
+    return follows && (kind == DamageKind.HIDDEN_MESSAGE || kind == DamageKind.MOVED_MESSAGE)
+        ? DamageKind.WRONG_ENTRY
+        : kind;
   }
 
   static boolean isEssential(String part) {

@@ -120,6 +120,7 @@ final class QueueScan {
     } else if (wrong) {
       cursor += cursor == offset ? 1 : 0;
       store.found.add(DamageKind.WRONG_ENTRY, message, position);
+      store.found.wrongEnd.accumulate(found.position + found.size);
     } else if (served.filter(other -> other.offset() == offset).isPresent()) {
       store.found.add(DamageKind.REUSED_OFFSET, message, position);
     } else if (offset < end || position < dispatched || !store.willDispatch(position)) {
@@ -135,6 +136,8 @@ final class QueueScan {
         DamageKind kind =
             store.isBroken(one.position) ? DamageKind.BROKEN_LOG : DamageKind.WRONG_ENTRY;
         store.found.add(kind, name, new StoredAt(cursor, one.position, ""));
+        store.found.wrongEnd.accumulate(
+            kind == DamageKind.WRONG_ENTRY ? one.position + one.size : 0);
       }
       cursor = Math.max(cursor + 1, entries.skipGap(cursor * ENTRY_BYTES) / ENTRY_BYTES);
     }

@@ -270,15 +270,11 @@ public final class StoreCheck {
     List<StoreDamage> damages = new ArrayList<>();
     for (var ofKind : store.found.damages.entrySet()) {
       DamageKind kind = ofKind.getKey();
-      boolean follows = kind == DamageKind.HIDDEN_MESSAGE || kind == DamageKind.MOVED_MESSAGE;
-      DamageKind cause =
-          follows && store.found.damages.containsKey(DamageKind.WRONG_ENTRY)
-              ? DamageKind.WRONG_ENTRY
-              : kind;
-      List<String> defects = defects(cause, store.topology());
       String remedy = kind.remedy(source);
       for (var affected : ofKind.getValue().entrySet()) {
         String subject = affected.getKey();
+        DamageKind cause = store.found.cause(kind, subject);
+        List<String> defects = defects(cause, store.topology());
         long count = affected.getValue().count;
         List<StoredAt> all = List.copyOf(affected.getValue().messages);
         List<String> intact =

@@ -226,6 +226,19 @@ class StoreCheckTest {
     assertThat(damages(store).getFirst().defects()).contains("other-queues");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {21, 63})
+  void shouldBlameAWrongEntryOnlyForHiddenMessagesBeforeItsTarget(int target) throws IOException {
+    WrittenStore store =
+        sound("n0", true).send(1, true).send(1, false).send(1, true).send(1, false).checkpoint();
+    store.entry(0, 31, 0, ByteBuffer.allocate(8).putLong(store.positions.get(target)).array());
+
+    assertThat(damages(store))
+        .filteredOn(one -> one.subject().equals("T/1"))
+        .extracting(StoreDamage::cause)
+        .containsExactly(target == 63 ? DamageKind.WRONG_ENTRY : DamageKind.HIDDEN_MESSAGE);
+  }
+
   @Test
   void shouldNameQueuesThatWereCutAndOffsetsThatWereGivenOutAgain() throws IOException {
     WrittenStore store = sound("n0", true).send(4, false).checkpoint();
