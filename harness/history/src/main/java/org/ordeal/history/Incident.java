@@ -97,6 +97,7 @@ public record Incident(
             details.stage(),
             details.awaited(),
             details.metadata(),
+            details.damage(),
             details.request(),
             details.group(),
             facts.get(Aspect.MESSAGE_KIND),

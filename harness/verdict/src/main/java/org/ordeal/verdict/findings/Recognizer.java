@@ -1,6 +1,7 @@
 package org.ordeal.verdict.findings;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import org.ordeal.history.Incident;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
@@ -77,22 +80,31 @@ public record Recognizer(
     return results.withFailures(all.stream().filter(one -> !isLeftBy(one, all)).toList());
   }
 
-  /** Damage to stores is no further failure if the clients have seen a defect that leaves it. */
+  /**
+   * Returns whether damage to stores is only what the clients have seen as known defects. A defect
+   * explains the store of a node that it keeps down. In any other store, each occurrence explains
+   * one queue or file.
+   */
   private boolean isLeftBy(Failure failure, List<Failure> all) {
-    var seen =
-        all.stream()
-            .filter(one -> !one.anomalies().containsKey(AnomalyKind.DAMAGED_STORE))
-            .flatMap(one -> Stream.ofNullable(one.known()))
-            .map(known -> known.id())
-            .toList();
-    var left =
-        possible.stream()
-            .filter(one -> seen.contains(one.id()))
-            .flatMap(one -> one.signatures().stores().stream())
-            .toList();
-    List<Incident> found = failure.evidence().incidents();
-    return !found.isEmpty()
-        && found.stream().allMatch(one -> left.contains(one.anomaly().details().damage()));
+    var damages =
+        failure.evidence().incidents().stream().map(one -> one.anomaly().details()).toList();
+    for (AnomalyDetails damage : damages) {
+      List<Failure> seen = all.stream().filter(one -> leaves(one, damage.damage())).toList();
+      if (seen.stream().noneMatch(one -> one.unrecovered().contains(damage.node()))
+          && seen.stream().mapToLong(Failure::count).sum()
+              < Collections.frequency(damages, damage)) {
+        return false;
+      }
+    }
+    return !damages.isEmpty();
+  }
+
+  private boolean leaves(Failure seen, @Nullable DamageKind kind) {
+    return kind != null
+        && !seen.anomalies().containsKey(AnomalyKind.DAMAGED_STORE)
+        && possible.stream()
+            .filter(one -> one.known().equals(seen.known()))
+            .anyMatch(one -> one.signatures().stores().contains(kind));
   }
 
   private Failure label(Failure failure, Results results) {

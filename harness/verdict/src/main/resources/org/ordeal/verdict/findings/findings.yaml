@@ -1820,6 +1820,10 @@
       - anomalies: [damaged-store]
         match: [{store: wrong-entry}]
         trace: this is usually happened on the old leader
+      - anomalies: [damaged-store] # as for poll-skip
+        match: [{store: hidden-message}, {store: moved-message}]
+        beside: divergence
+        trace: '\[BUG]dispatch message to consume queue error'
   remedy:
     text: The only known remedy is a release older than 5.2.0.
     trial: Release 5.1.0 passed the same test.
@@ -1989,6 +1993,7 @@
         fault: {effects: [ends-process], hits: FAIL_OVER, lasts: true}
       - anomalies: [damaged-store]
         match: [{store: wrong-entry}]
+        trace: 'AutoSwitchHAClient - truncate dirty files to \d+|main - maxPhyOffsetOfConsumeQueue\((\d+)\) >= processOffset\((?!\1\))\d+'
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true}
     images:
       - anomalies: [damaged-store]

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.DamageKind;
@@ -26,9 +28,14 @@ class DamagedStoreTest {
   @TempDir private Path directory;
 
   private RunDirectory damaged(String stored, DamageKind kind) throws IOException {
+    return damaged(stored, kind, "n1", 1);
+  }
+
+  private RunDirectory damaged(String stored, DamageKind kind, String node, int queues)
+      throws IOException {
     RunDirectory run = new RunDirectory(Files.createTempDirectory(directory, "run"));
     FileTree.copy(Path.of("src/test", stored), run.path());
-    var details = AnomalyDetails.NONE.node("n1").with("damage", kind);
+    var details = AnomalyDetails.NONE.node(node).with("damage", kind);
     var anomaly = new Anomaly(AnomalyKind.DAMAGED_STORE, null, "Damaged.", List.of(), details);
     Documents.write(
         run.stores(),
@@ -38,8 +45,8 @@ class DamagedStoreTest {
             "",
             1,
             0,
-            Map.of("damaged-store", 1L),
-            List.of(anomaly),
+            Map.of("damaged-store", (long) queues),
+            Collections.nCopies(queues, anomaly),
             Map.of()));
     return run;
   }
@@ -76,6 +83,43 @@ class DamagedStoreTest {
         .containsExactly("short-queues");
     assertThat(labels(damaged("findings/short-queues", DamageKind.BROKEN_LOG)))
         .containsExactly("short-queues", "new");
+  }
+
+  @Test
+  void shouldNotBlameADefectForMoreQueuesThanItHitMessages() throws IOException {
+    String run = "signatures/early-master";
+    assertThat(labels(damaged(run, DamageKind.REUSED_OFFSET, "n1", 1))).doesNotContain("new");
+    assertThat(labels(damaged(run, DamageKind.REUSED_OFFSET, "n1", 100))).contains("new");
+  }
+
+  /** The defect keeps only n1 down. */
+  @Test
+  void shouldNotBlameADefectForTheWholeStoreOfAnotherNode() throws IOException {
+    String run = "signatures/truncated-follower";
+    assertThat(labels(damaged(run, DamageKind.BROKEN_LOG, "n1", 20))).doesNotContain("new");
+    assertThat(labels(damaged(run, DamageKind.BROKEN_LOG, "n2", 20))).contains("new");
+  }
+
+  @Test
+  void shouldCallAWrongEntryRevivedOnlyOnABrokerThatTruncatedItsLog() throws IOException {
+    String run = "findings/separated-master";
+    assertThat(labels(damaged(run, DamageKind.WRONG_ENTRY, "n1", 1)))
+        .contains("revived-queue-entries");
+    assertThat(labels(damaged(run, DamageKind.WRONG_ENTRY, "n2", 1))).contains("new");
+  }
+
+  @Test
+  void shouldNotTakeOneKindOfDamageInABaselineForAnother() throws IOException {
+    Failure hidden = onlyFailure(DamageKind.HIDDEN_MESSAGE);
+    assertThat(hidden.hasSameCauseAs(onlyFailure(DamageKind.HIDDEN_MESSAGE))).isTrue();
+    assertThat(hidden.hasSameCauseAs(onlyFailure(DamageKind.STRAY_FILE))).isFalse();
+  }
+
+  private Failure onlyFailure(DamageKind kind) throws IOException {
+    return Judge.of(damaged("runs/waived-power-loss", kind))
+        .judge(CheckBudget.standard())
+        .failures()
+        .getFirst();
   }
 
   @Test
