@@ -32,8 +32,9 @@ import org.ordeal.workloads.Workloads;
 
 /**
  * One cluster on which every feature must meet every transition, with work pending. Pairs count
- * round by round, so the rounds of a damaged cluster and of its replacement add up. A further run
- * gets only the transitions that still have holes.
+ * round by round, so the rounds of a damaged cluster and of its replacement add up. But a cluster
+ * must live to its closing inspection. A further run gets only the transitions that still have
+ * holes.
  *
  * @param base gives the cluster, and the harm with which a round counts
  * @param from the system from which the cluster is upgraded; empty for none
@@ -175,6 +176,9 @@ record TransitionRule(GuaranteeRule base, String from, String fromDigest) implem
   private Optional<String> whyUncounted(JudgedRun run, Results round) {
     if (!Transition.happened(round.faults())) {
       return Optional.of("a fault took no effect, or did not meet its precondition");
+    }
+    if (!run.results().unrecovered().isEmpty()) {
+      return Optional.of("a node stayed down, so the progress of groups was not compared");
     }
     // A failure that belongs to no round, such as a damaged store, may come from any of them.
     boolean sound =

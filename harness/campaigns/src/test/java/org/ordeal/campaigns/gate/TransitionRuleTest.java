@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
@@ -114,10 +115,7 @@ class TransitionRuleTest {
   void shouldAddUpTheRoundsOfADamagedClusterAndOfItsReplacement() throws IOException {
     assertAsksFor(POSSIBLE);
     store(
-        asked()
-            .unrecovered("n0")
-            .known("timer-loop")
-            .inconclusive(InconclusiveReason.Kind.INCOMPLETE_READ, "Down."),
+        asked().failed(AnomalyKind.DAMAGED_STORE, 1).known("timer-loop"),
         ALL,
         CLOCK_STEP,
         REFUSED_WRITES,
@@ -129,6 +127,20 @@ class TransitionRuleTest {
     assertThat(decide().lacking()).isEmpty();
     keys = "tolerate: []";
     assertThat(decide().open()).isFalse();
+  }
+
+  @Test
+  void shouldCountNoRoundOfAClusterThatMissedItsClosingInspection() throws IOException {
+    FakeRun down = asked().unrecovered("n0").known("timer-loop");
+    store(
+        down.inconclusive(InconclusiveReason.Kind.INCOMPLETE_READ, "Down."),
+        ALL,
+        CLOCK_STEP,
+        RESTART);
+    assertAsksFor(POSSIBLE);
+    store(asked(), ALL, POSSIBLE);
+
+    assertThat(decide().open()).isTrue();
   }
 
   @Test
