@@ -162,8 +162,11 @@ public final class FirstPolicy {
       Servers alone =
           cluster.withProperties(
               Maps.filterKeys(cluster.properties(), key -> !"minInSyncReplicas".equals(key)));
-      // Without its wait for a slave, sync-master is async-master.
-      boolean daily = cluster.topology() != ASYNC_MASTER;
+      // Beside the controllers' cluster, a fixed master has caught no further bug.
+      boolean daily =
+          cluster.topology() == SYNC_MASTER
+              ? clusters.stream().noneMatch(one -> one.topology() == CONTROLLER)
+              : cluster.topology() != ASYNC_MASTER;
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == DEFAULT;
         Servers plain = profile == DEFAULT ? alone : cluster;

@@ -3,7 +3,8 @@
 # The stage nightly runs only on request: `--only nightly`, or `--only '*'` for everything.
 name: release
 
-# For each rule that does not set the key itself.
+# For each rule that does not set the key itself. 'tolerate' lets a run count although it has a known
+# failure, or one that the baseline has too. 'hardened: false' adds no safer settings to those of a rule.
 defaults: GENERATED
 
 # Answers like those of Apache RocketMQ, or of the baseline. Without 'areas', all cases run.
@@ -14,12 +15,10 @@ conformance:
   - {name: conformance-all, stage: nightly}
 
 # One cluster each. Every feature must have work pending in every transition that the cluster can have.
-# The rule 'controller' keeps Apache's minInSyncReplicas=1, so that same-master leaves the slaves stale.
-# It meets dropped-pops less often than the other controller rules, which have 2.
 transitions: GENERATED
 
 # The workload acknowledgements tests what a cluster waits for before it says OK. The other rules ask for
-# trials: faults that met a state which recovery must handle. Raise 'trials' when the gate works for you.
+# trials: faults that met a state which recovery must handle. Add 'trials: 3' when the gate works for you.
 guarantees: GENERATED
   # With --baseline: latency, retries and outage are at most 1.5 times those of the baseline.
   # - {topology: single, flush: sync, slowdown: 1.5}

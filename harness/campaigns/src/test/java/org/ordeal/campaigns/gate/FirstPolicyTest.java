@@ -117,6 +117,14 @@ class FirstPolicyTest {
         .hasMessageContaining("Did you mean dledger?");
   }
 
+  @ParameterizedTest
+  @CsvSource({"rocketmq:5.5.1, nightly", "rocketmq:4.9.7, stage-2"})
+  void shouldTestAFixedMasterDailyIfABuildHasNoControllers(String system, String stage)
+      throws IOException {
+    assertThat(decide(FirstPolicy.of(system), system, "aa11", stage).lacking())
+        .anyMatch(work -> work.rule().startsWith("sync-master"));
+  }
+
   @Test
   void shouldRunNightlyRulesOnlyOnRequestAndNameThemOtherwise() throws IOException {
     String policy = FirstPolicy.of(APACHE);
