@@ -404,11 +404,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
 
     private static boolean followsKill(FaultRecord fault, long nanos, Recognizer run) {
       return run.faults().stream()
-          .filter(
-              kill ->
-                  kill.acted()
-                      && kill.traits().has(Trait.ENDS_PROCESS)
-                      && !kill.traits().destroys())
+          .filter(kill -> kill.acted() && kill.traits().has(Trait.ENDS_PROCESS))
+          .filter(kill -> !kill.traits().destroys() && !kill.traits().has(Trait.STOPS_CLEANLY))
           .filter(
               kill ->
                   kill.startNanos() < fault.startNanos()

@@ -357,6 +357,7 @@ class RecognitionTest {
           revived-queue-entries | queue repeatedly       | queue
           unsynced-queues  | ,"drops-unsynced"           | ''
           unsynced-queues  | "ends-process"]             | "ends-process","drops-unsynced"]
+          unsynced-queues  | "ends-process"]             | "ends-process","stops-cleanly"]
           last-copy        | cuts-network                | slows-network
           epoch-file       | CheckpointFile              | MappedFile
           epoch-file       | (n2 did not.*?)Number       | $1Other
