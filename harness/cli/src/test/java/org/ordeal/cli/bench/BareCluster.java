@@ -29,6 +29,7 @@ final class BareCluster implements AutoCloseable, Addresses {
   /** Below the ports that outgoing connections are given. */
   private static final int PORTS_TO = 32_000;
 
+  private static final int MAX_WARNINGS = 10;
   private static final int APART = 10;
   private static final int STOP_SECONDS = 10;
 
@@ -120,6 +121,21 @@ final class BareCluster implements AutoCloseable, Addresses {
         .map(process -> "a JVM ended with exit code " + process.exitValue() + "; see " + directory)
         .findFirst()
         .orElse("");
+  }
+
+  /** Returns the last warnings of each console, which {@link #close} deletes. */
+  List<String> warnings() throws IOException {
+    List<String> all = new ArrayList<>();
+    try (var homes = Files.list(directory)) {
+      for (Path home : homes.sorted().toList()) {
+        List<String> own =
+            Files.readAllLines(home.resolve("console")).stream()
+                .filter(line -> line.matches(".* (WARN|ERROR) .*"))
+                .toList();
+        all.addAll(own.subList(Math.max(0, own.size() - MAX_WARNINGS), own.size()));
+      }
+    }
+    return all;
   }
 
   @Override

@@ -32,6 +32,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingSysResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.AckMessageRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
@@ -160,14 +161,14 @@ public final class BrokerSpeed {
       }
       measure(topology, flush, sides, "");
       if (LARGE_MESSAGES > 0) {
-        for (Side side : sides) {
-          enlarge(side);
-        }
+        double[] failed = {(double) enlarge(sides.get(0)), (double) enlarge(sides.get(1))};
+        row(topology, flush, "failed batches while enlarging", failed);
         measure(topology, flush, sides, "large: ");
       }
     } finally {
       for (Side side : sides) {
         side.producer.shutdown();
+        side.cluster.warnings().forEach(System.err::println);
         side.cluster.close();
       }
     }
@@ -201,22 +202,37 @@ public final class BrokerSpeed {
     }
   }
 
-  /** Adds the messages of a large store, spread over 8,000 queues. */
+  /**
+   * Adds the messages of a large store, spread over 8,000 queues. Returns the number of batches
+   * that failed, as they do when the leader changes.
+   */
   @SuppressWarnings("deprecation") // as in serves
-  private static void enlarge(Side side) throws Exception {
+  private static long enlarge(Side side) throws Exception {
     String broker = side.producer.fetchPublishMessageQueues(TOPIC).getFirst().getBrokerName();
-    together(
+    return together(
         LARGE_TOPICS,
         thread -> {
           String topic = "SpeedLarge" + thread;
           side.producer.createTopic("TBW102", topic, LARGE_QUEUES, Map.of());
+          long failed = 0;
           for (long i = 0; i * BATCH * LARGE_TOPICS < LARGE_MESSAGES; ) {
             var batch =
                 Stream.generate(() -> new Message(topic, new byte[200])).limit(BATCH).toList();
             var queue = new MessageQueue(topic, broker, (int) (i % LARGE_QUEUES));
-            i += acknowledged(() -> side.producer.send(batch, queue)) ? 1 : 0;
+            try {
+              i += acknowledged(() -> side.producer.send(batch, queue)) ? 1 : 0;
+            } catch (MQBrokerException | MQClientException | RemotingException refusal) {
+              if (++failed > MAX_REFUSALS) {
+                throw refusal;
+              }
+              TimeUnit.SECONDS.sleep(1);
+              side.producer
+                  .getDefaultMQProducerImpl()
+                  .getMqClientFactory()
+                  .updateTopicRouteInfoFromNameServer();
+            }
           }
-          return 0;
+          return failed;
         });
   }
 
