@@ -78,6 +78,16 @@ class DamagedStoreTest {
   }
 
   @Test
+  void shouldBlameOtherQueuesForHiddenMessagesOnlyAfterAFailedDispatch() throws IOException {
+    RunDirectory run = damaged("findings/other-queues", DamageKind.HIDDEN_MESSAGE);
+    assertThat(labels(run)).contains("new");
+    Path evidence = run.file("evidence.json");
+    String traced = "old leader\",\"[BUG]dispatch message to consume queue error";
+    Files.writeString(evidence, Files.readString(evidence).replace("old leader", traced));
+    assertThat(labels(run)).containsOnly("other-queues");
+  }
+
+  @Test
   void shouldNotHideOtherDamageBehindAKnownDefect() throws IOException {
     assertThat(labels(damaged("findings/short-queues", DamageKind.REUSED_OFFSET)))
         .containsExactly("short-queues");
