@@ -178,7 +178,7 @@ record TransitionRule(GuaranteeRule base, String from, String fromDigest) implem
       return Optional.of("a fault took no effect, or did not meet its precondition");
     }
     if (!run.results().unrecovered().isEmpty()) {
-      return Optional.of("a node stayed down, so the progress of groups was not compared");
+      return Optional.of("a node did not recover, so the progress of groups was not compared");
     }
     // A failure that belongs to no round, such as a damaged store, may come from any of them.
     boolean sound =
