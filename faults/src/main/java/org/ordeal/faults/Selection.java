@@ -34,7 +34,7 @@ public final class Selection {
           new TargetOption(FaultTarget.FORMER_LEADER, "the leader that another fault hit", true),
           new TargetOption(
               FaultTarget.OTHERS,
-              "every member of the groups that another fault hit, but not those that it hit",
+              "every member of the groups that another fault hit, but not those that it hit; a kill ends the leader last",
               true),
           new TargetOption(FaultTarget.ANOTHER, "a random one of 'others'", true),
           new TargetOption(

@@ -2,6 +2,7 @@ package org.ordeal.faults.process;
 
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,9 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.storage.CrashTrigger;
+import org.ordeal.faults.storage.Downtime;
 import org.ordeal.faults.storage.NodeCrash;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 
 /**
@@ -70,7 +73,22 @@ public final class KillFault extends ProcessFault {
         log.add(node.name(), "before: " + node.stateEvidence());
         alive |= node.state() != NodeState.GONE;
       }
+      if (request.target() == FaultTarget.OTHERS) {
+        killFollowers();
+      }
       return outage.kill() && alive;
+    }
+
+    /**
+     * Keeps the dying followers out of the election. A killed process holds its connections for
+     * some milliseconds, in which a controller can elect it instead of the member that was spared.
+     */
+    private void killFollowers() throws FaultException, InterruptedException {
+      List<TargetNode> followers = new ArrayList<>(hit);
+      for (String group : hit.stream().map(node -> node.member().group()).distinct().toList()) {
+        environment.leader(group).map(environment::target).ifPresent(followers::remove);
+      }
+      new Downtime(environment, request.id(), followers, log).kill();
     }
   }
 }

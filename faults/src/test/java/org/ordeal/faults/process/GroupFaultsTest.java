@@ -31,6 +31,7 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.Throttle;
+import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;
 
 /** Faults in a pretended group of three that n0 leads. */
@@ -165,6 +166,28 @@ class GroupFaultsTest {
     assertThat(group.nodes).noneMatch(node -> node.throttled);
   }
 
+  @ParameterizedTest
+  @CsvSource({"n0, n1", "n1, n0"})
+  void shouldKillTheLeaderOfTheOthersOnlyWhenItsFollowerIsGone(String leader, String follower)
+      throws Exception {
+    group.leader = leader;
+
+    Injection kill =
+        new KillFault()
+            .inject(
+                group,
+                new InjectionRequest(
+                    "f1", FaultTarget.OTHERS, List.of(), Map.of(), 1, List.of("n2")));
+
+    assertThat(kill.tookEffect()).isTrue();
+    assertThat(kill.evidence())
+        .filteredOn(seen -> seen.fact() == Fact.ENDED)
+        .extracting(seen -> seen.node())
+        .startsWith(follower)
+        .contains(leader)
+        .doesNotContain("n2");
+  }
+
   private static final class Group implements FaultEnvironment, GroupCommands {
     private long nanos;
     private final List<Node> nodes = List.of(new Node("n0"), new Node("n1"), new Node("n2"));
@@ -263,6 +286,7 @@ class GroupFaultsTest {
     private long waits;
     private boolean throttled;
     private boolean frozen;
+    private volatile boolean killed;
 
     Node(String name) {
       super(name);
@@ -279,7 +303,15 @@ class GroupFaultsTest {
     }
 
     @Override
+    public void kill() {
+      killed = true;
+    }
+
+    @Override
     public NodeState state() {
+      if (killed) {
+        return NodeState.GONE;
+      }
       return frozen ? NodeState.PAUSED : NodeState.RUNNING;
     }
 
