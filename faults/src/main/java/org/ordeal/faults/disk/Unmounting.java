@@ -20,7 +20,7 @@ public final class Unmounting {
    * be it by somebody else.
    */
   public static boolean gently(Path mountPoint) {
-    int result = MountCalls.umount2(PathBytes.bytesOf(mountPoint.toString()), UMOUNT_NOFOLLOW);
+    int result = unmount(mountPoint, 0);
     boolean noMount = result == -Errno.EINVAL;
     return result == 0 || noMount || helper("-u", mountPoint);
   }
@@ -29,10 +29,7 @@ public final class Unmounting {
    * Takes the mount out of the name space at once; the kernel ends it when the last user lets go.
    */
   public static boolean lazily(Path mountPoint) {
-    return MountCalls.umount2(
-                PathBytes.bytesOf(mountPoint.toString()), MNT_DETACH | UMOUNT_NOFOLLOW)
-            == 0
-        || helper("-uz", mountPoint);
+    return unmount(mountPoint, MNT_DETACH) == 0 || helper("-uz", mountPoint);
   }
 
   /**
@@ -40,9 +37,11 @@ public final class Unmounting {
    * Without the right to do that, the mount is taken away lazily.
    */
   public static boolean byForce(Path mountPoint) {
-    int forced =
-        MountCalls.umount2(PathBytes.bytesOf(mountPoint.toString()), MNT_FORCE | UMOUNT_NOFOLLOW);
-    return forced == 0 || lazily(mountPoint);
+    return unmount(mountPoint, MNT_FORCE) == 0 || lazily(mountPoint);
+  }
+
+  private static int unmount(Path mountPoint, int flags) {
+    return MountCalls.umount2(PathBytes.bytesOf(mountPoint.toString()), flags | UMOUNT_NOFOLLOW);
   }
 
   private static boolean helper(String options, Path mountPoint) {

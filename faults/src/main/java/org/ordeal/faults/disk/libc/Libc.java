@@ -58,11 +58,6 @@ public final class Libc {
     return Native.callLong("pwrite", fd, buffer, length, offset);
   }
 
-  /** See {@code fsync(2)}. */
-  public static int fsync(int fd) {
-    return Native.call("fsync", fd);
-  }
-
   /** See {@code fdatasync(2)}. */
   public static int fdatasync(int fd) {
     return Native.call("fdatasync", fd);

@@ -19,7 +19,6 @@ public final class MountCalls {
   private static final int MSG_CMSG_CLOEXEC = 0x40000000;
   private static final int MSGHDR_BYTES = 56;
   private static final int CONTROL_BYTES = 32;
-  private static final long GOING_DOWN = 0x8004587dL;
 
   private MountCalls() {}
 
@@ -31,16 +30,6 @@ public final class MountCalls {
   /** See {@code mount(2)}. Strings have one char for each byte. */
   public static int mount(String source, String target, String type, long flags, String options) {
     return Native.call("mount", source, target, type, flags, options);
-  }
-
-  /**
-   * Shuts an ext4 or xfs file system down as a power loss would; flags as of {@code
-   * EXT4_IOC_SHUTDOWN}.
-   */
-  public static int shutDown(int fd, int flags) {
-    try (Arena arena = Arena.ofConfined()) {
-      return Native.call("ioctl", fd, GOING_DOWN, arena.allocateFrom(JAVA_INT, flags));
-    }
   }
 
   /** Descriptor that a helper handed over, and its exit status. */

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ordeal.faults.disk.libc.CrashCalls;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.libc.MountCalls;
 import org.ordeal.faults.disk.libc.PathBytes;
@@ -93,7 +94,7 @@ final class LoopDisk implements ComparedDisk {
   public void cut() throws IOException {
     int fd = Libc.open(PathBytes.bytesOf(mountPoint.toString()), Libc.O_CLOEXEC, 0);
     Workspace.check(fd, "open " + mountPoint);
-    int down = MountCalls.shutDown(fd, WITHOUT_LOG);
+    int down = CrashCalls.shutDown(fd, WITHOUT_LOG);
     Libc.close(fd);
     Workspace.check(down, "shut " + kind.type() + " down");
   }

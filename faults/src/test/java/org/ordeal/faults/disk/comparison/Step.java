@@ -2,6 +2,7 @@ package org.ordeal.faults.disk.comparison;
 
 import java.io.IOException;
 import java.util.List;
+import org.ordeal.faults.disk.libc.CrashCalls;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
@@ -282,7 +283,7 @@ record Step(Kind kind, String text, Action action) {
   // ---- syncs ----
 
   static Step fsync(String file) {
-    return of(Kind.SYNC, w -> w.with(file, Libc.O_RDONLY, Libc::fsync), "fsync %s", file);
+    return of(Kind.SYNC, w -> w.with(file, Libc.O_RDONLY, CrashCalls::fsync), "fsync %s", file);
   }
 
   static Step fdatasync(String file) {
@@ -315,7 +316,7 @@ record Step(Kind kind, String text, Action action) {
   static Step commit(String file) {
     return of(
         Kind.COMMIT,
-        w -> w.with(file, Libc.O_RDWR | Libc.O_CREAT, Libc::fsync),
+        w -> w.with(file, Libc.O_RDWR | Libc.O_CREAT, CrashCalls::fsync),
         "create+fsync %s",
         file);
   }
