@@ -229,15 +229,11 @@ final class Registrar implements AutoCloseable {
     var wrapper = Bodies.object();
     wrapper.set("dataVersion", node.version(node.replica().topicVersion()));
     var table = wrapper.putObject("topicConfigTable");
-    node.topics()
-        .all()
-        .forEach(
-            (name, topic) -> {
-              var json = Topics.json(topic);
-              int closed = (Topics.PERM_READ | Topics.PERM_WRITE) & ~node.settings().permission();
-              json.put("perm", topic.perm() & ~closed);
-              table.set(name, json);
-            });
+    int closed = (Topics.PERM_READ | Topics.PERM_WRITE) & ~node.settings().permission();
+    for (var named : node.topics().all().entrySet()) {
+      var topic = named.getValue();
+      table.set(named.getKey(), Topics.json(topic).put("perm", topic.perm() & ~closed));
+    }
     var body = Bodies.object();
     body.putArray("filterServerList");
     body.set("topicConfigSerializeWrapper", wrapper);
