@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.holds.AckTable;
@@ -437,6 +438,11 @@ public record Results(
       faultNanos = faultNanos.stream().distinct().sorted().toList();
       patterns = patterns.stream().distinct().sorted().toList();
       incidents = incidents == null ? List.of() : List.copyOf(incidents);
+    }
+
+    /** Returns whether there are incidents, and each meets a condition. */
+    public boolean holdsForAll(Predicate<Incident> condition) {
+      return !incidents.isEmpty() && incidents.stream().allMatch(condition);
     }
 
     @Override

@@ -140,12 +140,9 @@ final class AssessedRun {
   /** Marks a failure that the run would not have without {@code --require keeps}. */
   private Failure advise(Failure failure) {
     RunSpec usual = info.spec().withRequirement(Requirement.DOCUMENTED);
-    List<Incident> all = failure.evidence().incidents();
     Waivers documented = waivers(usual);
-    if (info.spec().requirement() != Requirement.KEEPS
-        || all.isEmpty()
-        || all.stream()
-            .anyMatch(one -> documented.rule(one.check(), one.anomaly()).state() != WAIVED)) {
+    Predicate<Incident> waived = it -> documented.rule(it.check(), it.anomaly()).state() == WAIVED;
+    if (info.spec().requirement() != Requirement.KEEPS || !failure.evidence().holdsForAll(waived)) {
       return failure;
     }
     RunSpec synced = usual.withCluster(usual.cluster().withMode(info.topology(), Flush.SYNC));
@@ -169,8 +166,7 @@ final class AssessedRun {
             .allMatch(gap -> gap.kind() == MISTIMED_FAULT || gap.kind() == FAULT_WITHOUT_EVIDENCE)
         && own.failures().stream()
             .filter(one -> !one.isEarlyAcknowledgement())
-            .map(one -> one.evidence().incidents())
-            .allMatch(all -> !all.isEmpty() && all.stream().allMatch(explained));
+            .allMatch(one -> one.evidence().holdsForAll(explained));
   }
 
   Results whole() {

@@ -188,11 +188,7 @@ record JudgedRun(
         // Offsets that are used again also go back.
         && others.stream().allMatch(one -> one.resembles() != null || one.kind().equals(back))
         && others.stream()
-            .map(one -> one.evidence().incidents())
-            .allMatch(
-                all ->
-                    !all.isEmpty()
-                        && all.stream().allMatch(one -> one.anomaly().explanation() != null));
+            .allMatch(one -> one.evidence().holdsForAll(it -> it.anomaly().explanation() != null));
   }
 
   /** Returns the name of each fault under which a guarantee was violated. */
