@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable.AckCell;
@@ -110,6 +111,11 @@ final class Regression {
       String known = AcceptedDefect.id(failure);
       String cause = known.isEmpty() ? "" : " by " + known;
       failure.anomalies().forEach((kind, count) -> harm.merge(kind.id() + cause, count, Long::sum));
+      // Many damaged queues are worse than one, even if they have no more messages.
+      if (failure.anomalies().containsKey(AnomalyKind.DAMAGED_STORE)) {
+        long places = failure.evidence().incidents().size();
+        harm.merge("damaged queues or files" + cause, places, Long::sum);
+      }
       harm.merge("unrecovered" + cause, (long) failure.unrecovered().size(), Long::sum);
     }
     run.withoutFact().forEach((id, count) -> harm.put("messages without the fact of " + id, count));

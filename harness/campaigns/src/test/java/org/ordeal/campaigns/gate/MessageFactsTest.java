@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -20,11 +21,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.findings.KnownDefects;
@@ -138,6 +145,44 @@ class MessageFactsTest {
 
     assertThat(judge(run).withoutFact().getOrDefault("short-queues", 0L)).isEqualTo(withoutFact);
     assertThat(decide().open()).isEqualTo(withoutFact == 0);
+  }
+
+  /** The policy accepts 400 anomalies of short-queues. Clients have missed 90 messages. */
+  @ParameterizedTest
+  @CsvSource({"90, true", "200, true", "401, false"})
+  void shouldLimitTheHiddenMessagesOfOneQueue(long hidden, boolean open) throws IOException {
+    copy(CASES.resolve("recovery-cuts-log"));
+    findInLogs(3, 90);
+    hide(1, hidden);
+
+    assertThat(decide().open()).isEqualTo(open);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 200, false", "1, 201, true", "2, 100, true"})
+  void shouldNotCallMoreDamageThanThatOfTheBaselineOld(int queues, long hidden, boolean worse)
+      throws IOException {
+    copy(CASES.resolve("recovery-cuts-log"));
+    hide(1, 200);
+    JudgedRun before = judge(run);
+    hide(queues, hidden);
+    JudgedRun now = judge(run);
+
+    assertThat(Regression.of(now, List.of(now), List.of(before), 1).isPresent()).isEqualTo(worse);
+  }
+
+  /** Writes a check of the stores in which some queues of n0 each lack some messages. */
+  private void hide(int queues, long messages) throws IOException {
+    var details =
+        AnomalyDetails.NONE
+            .node("n0")
+            .with("damage", DamageKind.HIDDEN_MESSAGE)
+            .with("messages", messages);
+    var anomaly = new Anomaly(AnomalyKind.DAMAGED_STORE, null, "Damaged.", List.of(), details);
+    List<Anomaly> all = Collections.nCopies(queues, anomaly);
+    Documents.write(
+        new RunDirectory(run).stores(),
+        new CheckResult("stores", Verdict.FAIL, "", 1, 0, Map.of(), all, Map.of()));
   }
 
   @Test

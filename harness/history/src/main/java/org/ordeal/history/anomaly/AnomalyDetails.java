@@ -205,6 +205,16 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     return Labeled.find(DamageKind.values(), text("damage")).orElse(null);
   }
 
+  /** Returns the number of damaged messages in a queue of a store; 1 for any other anomaly. */
+  public long occurrences() {
+    return Objects.requireNonNullElse(number("messages"), 1L);
+  }
+
+  /** Returns the position in the commit log of the first damaged message of a queue. */
+  public @Nullable Long logPosition() {
+    return number("logPosition");
+  }
+
   public @Nullable MetadataKind metadata() {
     return Labeled.find(MetadataKind.values(), text("metadata")).orElse(null);
   }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,8 +27,9 @@ public final class StoreVerdict {
   private StoreVerdict() {}
 
   /**
-   * Returns one anomaly for each cause in each queue or file, and all reports as details. Offsets
-   * and topics are judged by the history: only it tells what a load has committed or deleted.
+   * Returns one anomaly for each kind of damage in each queue or file, with its cause and the
+   * number of its messages, and all reports as details. Offsets and topics are judged by the
+   * history: only it tells what a load has committed or deleted.
    *
    * @param groups the stores of each group, each within the directory of its node
    */
@@ -46,15 +46,16 @@ public final class StoreVerdict {
     }
     List<Anomaly> found = new ArrayList<>();
     for (StoreReport report : reports) {
-      Set<DamageKind> told = EnumSet.noneOf(DamageKind.class);
       for (StoreDamage one : report.damages()) {
-        // A known defect in one queue must not hide the same damage in another.
-        boolean own = told.add(one.cause()) || one.kind() == one.cause();
-        if (own && !OF_HISTORY.contains(one.cause())) {
+        if (!OF_HISTORY.contains(one.cause())) {
           String summary =
               "The store of %s is damaged. %s %s"
                   .formatted(report.store(), one.kind().meaning, one.describe());
           var details = AnomalyDetails.NONE.node(report.store()).with("damage", one.cause());
+          if (!one.messages().isEmpty()) {
+            long position = one.messages().getFirst().position();
+            details = details.with("messages", one.count()).with("logPosition", position);
+          }
           found.add(new Anomaly(AnomalyKind.DAMAGED_STORE, null, summary, List.of(), details));
         }
       }

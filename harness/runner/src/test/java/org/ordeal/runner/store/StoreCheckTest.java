@@ -240,10 +240,25 @@ class StoreCheckTest {
   }
 
   @Test
+  void shouldTellTheJudgeOfEachMessageThatAWrongEntryHides() throws IOException {
+    WrittenStore store = sound("n0", true).send(6, false).send(2, true).checkpoint();
+    store.entry(0, 29, 0, ByteBuffer.allocate(8).putLong(store.positions.get(67)).array());
+    List<StoreDamage> damages = damages(store);
+
+    assertThat(damages).extracting(StoreDamage::kind).contains(DamageKind.HIDDEN_MESSAGE);
+    assertThat(damages).extracting(StoreDamage::cause).containsOnly(DamageKind.WRONG_ENTRY);
+    assertThat(StoreVerdict.of(List.of(List.of(store.root))).found())
+        .extracting(one -> one.details().occurrences())
+        .containsExactly(1L, 4L, 4L);
+  }
+
+  @Test
   void shouldNameQueuesThatWereCutAndOffsetsThatWereGivenOutAgain() throws IOException {
     WrittenStore store = sound("n0", true).send(4, false).checkpoint();
     assertThat(counts(store)).containsExactly("hidden-message 2", "hidden-message 2");
-    assertThat(StoreVerdict.of(List.of(List.of(store.root))).found()).hasSize(2);
+    assertThat(StoreVerdict.of(List.of(List.of(store.root))).found())
+        .extracting(one -> one.details().logPosition())
+        .containsExactlyInAnyOrderElementsOf(store.positions.subList(60, 62));
     Arrays.fill(store.offsets, 30);
     assertThat(counts(store.send(4, true))).containsExactly("reused-offset 2", "reused-offset 2");
     assertThat(damages(store)).allMatch(one -> one.defects().contains("short-queues"));

@@ -200,14 +200,17 @@ public final class Causes {
     return parts.values();
   }
 
-  /** Counts what was affected: several checks and replicas may show the same message. */
+  /**
+   * Counts what was affected: several checks and replicas may show the same message. Damage to
+   * stores names no message, so it counts once for each damaged copy.
+   */
   private static long count(List<Incident> incidents) {
     Set<List<?>> messages = new HashSet<>();
     Map<String, Long> others = new HashMap<>();
     for (Incident one : incidents) {
       AnomalyDetails details = one.anomaly().details();
       if (details.message() == null) {
-        others.merge(one.check(), 1L, Long::sum);
+        others.merge(one.check(), details.occurrences(), Long::sum);
       } else {
         messages.add(Arrays.asList(details.sentMessage(), details.group()));
       }

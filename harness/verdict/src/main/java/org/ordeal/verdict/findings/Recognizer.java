@@ -1,9 +1,11 @@
 package org.ordeal.verdict.findings;
 
+import static java.util.stream.Collectors.summarizingLong;
+
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -77,26 +79,36 @@ public record Recognizer(
   /** Returns the same results, in which each failure is known, resembles a defect, or is new. */
   public Results label(Results results) {
     List<Failure> all = results.failures().stream().map(one -> label(one, results)).toList();
-    return results.withFailures(all.stream().filter(one -> !isLeftBy(one, all)).toList());
+    return results.withFailures(all.stream().flatMap(one -> charge(one, all)).toList());
   }
 
   /**
-   * Returns whether damage to stores is only what the clients have seen as known defects. A defect
-   * explains the store of a node that it keeps down. In any other store, each occurrence explains
-   * one queue or file.
+   * Returns a failure, or nothing for damage to stores that is only what the clients have seen as
+   * known defects. A defect explains the store of a node that it keeps down. In any other store,
+   * each occurrence explains one queue or file. If these queues have more damaged messages than the
+   * clients have seen, the failure stays as that defect, so that policies and baselines bound it.
    */
-  private boolean isLeftBy(Failure failure, List<Failure> all) {
+  private Stream<Failure> charge(Failure failure, List<Failure> all) {
     var damages =
         failure.evidence().incidents().stream().map(one -> one.anomaly().details()).toList();
+    Failure charged = damages.isEmpty() ? failure : null;
     for (AnomalyDetails damage : damages) {
       List<Failure> seen = all.stream().filter(one -> leaves(one, damage.damage())).toList();
-      if (seen.stream().noneMatch(one -> one.unrecovered().contains(damage.node()))
-          && seen.stream().mapToLong(Failure::count).sum()
-              < Collections.frequency(damages, damage)) {
-        return false;
+      if (seen.stream().noneMatch(one -> one.unrecovered().contains(damage.node()))) {
+        long occurrences = seen.stream().mapToLong(Failure::count).sum();
+        var alike =
+            damages.stream()
+                .filter(one -> one.damage() == damage.damage())
+                .filter(one -> Objects.equals(one.node(), damage.node()))
+                .collect(summarizingLong(AnomalyDetails::occurrences));
+        if (occurrences < alike.getCount()) {
+          return Stream.of(failure);
+        } else if (occurrences < alike.getSum()) {
+          charged = failure.known() == null ? failure.as(seen.getFirst().known()) : failure;
+        }
       }
     }
-    return !damages.isEmpty();
+    return Stream.ofNullable(charged);
   }
 
   private boolean leaves(Failure seen, @Nullable DamageKind kind) {

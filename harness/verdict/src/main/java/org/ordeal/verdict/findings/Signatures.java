@@ -1,5 +1,6 @@
 package org.ordeal.verdict.findings;
 
+import static java.lang.Long.parseLong;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
 import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
@@ -66,7 +67,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    * @param trace is found in the log files of a node, and of each that ended, did not come back, or
    *     lost messages at its restart or after it had acknowledged them. If it has the named group
    *     {@code group}, {@code message} or (of a store) {@code topic}, every occurrence needs a
-   *     match with its own
+   *     match with its own. With the group {@code position}, damage to a store needs a match in the
+   *     logs of its own node, and must begin at or behind that position of the commit log
    * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
    *     before it, if negative. The named group {@code time} is the line's time, in the zone of
    *     Apache's logs
@@ -177,7 +179,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
 
     private boolean isTraced(Pattern sought, Incident one, Recognizer run) {
       AnomalyDetails details = one.anomaly().details();
-      if (sought.namedGroups().isEmpty()) {
+      Set<String> named = sought.namedGroups().keySet();
+      if (named.isEmpty()) {
         boolean own = OF_ONE_NODE.contains(one.kind()) || (fault != null && fault.onNode());
         String master =
             one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED
@@ -187,20 +190,20 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
             .anyMatch(
                 node -> own ? node.equals(details.node()) : master == null || node.equals(master));
       }
-      boolean ofGroup = sought.namedGroups().containsKey("group");
-      boolean ofTopic = sought.namedGroups().containsKey("topic");
-      boolean ofMessage = sought.namedGroups().containsKey("message");
-      return run.nodes().traces().values().stream()
-          .flatMap(List::stream)
-          .filter(line -> !ofMessage || line.contains(String.valueOf(details.message())))
+      String summary = one.anomaly().summary();
+      String value = String.valueOf(details.message());
+      // Runs of earlier versions have no position, and are judged as they were then.
+      long position = Objects.requireNonNullElse(details.logPosition(), Long.MAX_VALUE);
+      return run.nodes().traces().entrySet().stream()
+          .filter(node -> !named.contains("position") || node.getKey().equals(details.node()))
+          .flatMap(node -> node.getValue().stream())
+          .filter(line -> !named.contains("message") || line.contains(value))
           .flatMap(line -> sought.matcher(line).results())
-          .filter(at -> !ofTopic || one.anomaly().summary().contains(" " + at.group("topic") + "/"))
-          .anyMatch(
-              found ->
-                  (!ofGroup || found.group("group").equals(details.group()))
-                      && (!ofMessage || found.group("message").equals(details.message()))
-                      && (traceSeconds == null
-                          || isNear(found.group("time"), traceSeconds, one, run)));
+          .filter(at -> !named.contains("topic") || summary.contains(" " + at.group("topic") + "/"))
+          .filter(at -> !named.contains("group") || at.group("group").equals(details.group()))
+          .filter(at -> !named.contains("message") || at.group("message").equals(details.message()))
+          .filter(at -> !named.contains("position") || parseLong(at.group("position")) <= position)
+          .anyMatch(at -> traceSeconds == null || isNear(at.group("time"), traceSeconds, one, run));
     }
 
     private static boolean isNear(String logged, int seconds, Incident one, Recognizer run) {

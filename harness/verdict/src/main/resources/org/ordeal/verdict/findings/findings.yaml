@@ -1991,9 +1991,9 @@
         most: 500
         trace: Build consume queue repeatedly
         fault: {effects: [ends-process], hits: FAIL_OVER, lasts: true}
-      - anomalies: [damaged-store]
+      - anomalies: [damaged-store] # a truncation leaves the entries of earlier messages alone
         match: [{store: wrong-entry}]
-        trace: 'AutoSwitchHAClient - truncate dirty files to \d+|main - maxPhyOffsetOfConsumeQueue\((\d+)\) >= processOffset\((?!\1\))\d+'
+        trace: '(?:AutoSwitchHAClient - truncate dirty files to |main - maxPhyOffsetOfConsumeQueue\((\d+)\) >= processOffset\((?!\1\)))(?<position>\d{1,18})'
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true}
     images:
       - anomalies: [damaged-store]

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
@@ -33,9 +35,18 @@ class DamagedStoreTest {
 
   private RunDirectory damaged(String stored, DamageKind kind, String node, int queues)
       throws IOException {
+    return damaged(stored, AnomalyDetails.NONE.node(node).with("damage", kind), queues);
+  }
+
+  private static AnomalyDetails queue(DamageKind kind, long messages, long position) {
+    var details = AnomalyDetails.NONE.node("n1").with("damage", kind);
+    return details.with("messages", messages).with("logPosition", position);
+  }
+
+  private RunDirectory damaged(String stored, AnomalyDetails details, int queues)
+      throws IOException {
     RunDirectory run = new RunDirectory(Files.createTempDirectory(directory, "run"));
     FileTree.copy(Path.of("src/test", stored), run.path());
-    var details = AnomalyDetails.NONE.node(node).with("damage", kind);
     var anomaly = new Anomaly(AnomalyKind.DAMAGED_STORE, null, "Damaged.", List.of(), details);
     Documents.write(
         run.stores(),
@@ -102,6 +113,25 @@ class DamagedStoreTest {
     assertThat(labels(damaged(run, DamageKind.REUSED_OFFSET, "n1", 100))).contains("new");
   }
 
+  /** In the real run, clients have missed one message. */
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2, 2", "5000, 5000"})
+  void shouldChargeADefectWithDamageThatClientsHaveNotSeen(long messages, long charged)
+      throws IOException {
+    var damage = queue(DamageKind.REUSED_OFFSET, messages, 0);
+    List<Failure> failures =
+        Judge.of(damaged("signatures/held-messages", damage, 1))
+            .judge(CheckBudget.standard())
+            .failures();
+
+    assertThat(
+            failures.stream()
+                .filter(one -> one.word().equals("Known as early-master"))
+                .mapToLong(one -> one.anomalies().getOrDefault(AnomalyKind.DAMAGED_STORE, 0L))
+                .sum())
+        .isEqualTo(charged);
+  }
+
   /** The defect keeps only n1 down. */
   @Test
   void shouldNotBlameADefectForTheWholeStoreOfAnotherNode() throws IOException {
@@ -116,6 +146,32 @@ class DamagedStoreTest {
     assertThat(labels(damaged(run, DamageKind.WRONG_ENTRY, "n1", 1)))
         .contains("revived-queue-entries");
     assertThat(labels(damaged(run, DamageKind.WRONG_ENTRY, "n2", 1))).contains("new");
+  }
+
+  /** In the real run, n1 has truncated its log to position 4,876,895. */
+  @ParameterizedTest
+  @CsvSource({"4876894, new", "4876895, revived-queue-entries"})
+  void shouldCallAWrongEntryRevivedOnlyFromTheTruncationOn(long position, String label)
+      throws IOException {
+    var damage = queue(DamageKind.WRONG_ENTRY, 1, position);
+
+    assertThat(labels(damaged("findings/separated-master", damage, 1))).contains(label);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"440269, new", "440270, revived-queue-entries"})
+  void shouldCallAWrongEntryRevivedOnlyBehindTheCutOfAStart(long position, String label)
+      throws IOException {
+    var damage = queue(DamageKind.WRONG_ENTRY, 1, position);
+    RunDirectory run = damaged("findings/separated-master", damage, 1);
+    Path evidence = run.file("evidence.json");
+    String line = "main - maxPhyOffsetOfConsumeQueue(621110) >= processOffset(440270";
+    Files.writeString(
+        evidence,
+        Files.readString(evidence)
+            .replace("AutoSwitchHAClient - truncate dirty files to 4876895", line));
+
+    assertThat(labels(run)).contains(label);
   }
 
   @Test
