@@ -1,6 +1,15 @@
 package org.ordeal.explore.check;
 
+import static org.ordeal.history.anomaly.DamageKind.BROKEN_TIMERS;
+import static org.ordeal.history.anomaly.DamageKind.HIDDEN_MESSAGE;
+import static org.ordeal.history.anomaly.DamageKind.MOVED_MESSAGE;
+import static org.ordeal.history.anomaly.DamageKind.REUSED_OFFSET;
+import static org.ordeal.history.anomaly.DamageKind.TORN_ENTRY;
+import static org.ordeal.history.anomaly.DamageKind.TORN_MESSAGE;
+import static org.ordeal.history.anomaly.DamageKind.WRONG_ENTRY;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +95,20 @@ public record ImageAnomaly(
     return !waived
         && (rank() <= WORST_FIRST.indexOf(AnomalyKind.UNEXPECTED)
             || kind == AnomalyKind.STORED_ELSEWHERE);
+  }
+
+  /**
+   * Returns whether this violation may be another view of a violation in the same image. A message
+   * that is not served leaves something else in its place, which a consumer and the check of the
+   * store both see. Timers stop at a damaged slot, queue entry or message.
+   */
+  boolean mayFollowFrom(ImageAnomaly cause) {
+    boolean unserved = cause.kind == AnomalyKind.LOST || cause.kind == AnomalyKind.NOT_SERVING;
+    var ofQueues = EnumSet.of(WRONG_ENTRY, HIDDEN_MESSAGE, MOVED_MESSAGE, REUSED_OFFSET);
+    var ofTimers = EnumSet.of(BROKEN_TIMERS, WRONG_ENTRY, TORN_ENTRY, TORN_MESSAGE);
+    return !cause.waived
+        && ((unserved && (kind == AnomalyKind.UNEXPECTED || ofQueues.contains(details.damage())))
+            || (kind == AnomalyKind.NEVER_DELIVERED && ofTimers.contains(cause.details.damage())));
   }
 
   /** Returns whether both are of one kind, damage the same parts, and both or neither is waived. */

@@ -15,7 +15,6 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 /**
  * The result of recovering one image. Immutable.
  *
- * @param anomalies no two of them resemble each other
  * @param obligations how the acknowledgements before the crash ended
  */
 public record ImageResult(
@@ -39,6 +38,15 @@ public record ImageResult(
   /** Returns its anomaly that resembles another one. */
   public Optional<ImageAnomaly> like(ImageAnomaly other) {
     return anomalies.stream().filter(other::resembles).findFirst();
+  }
+
+  /** Returns one of each set of resembling anomalies, without those that may follow from others. */
+  public List<ImageAnomaly> independent() {
+    return anomalies.stream()
+        .filter(anomaly -> anomalies.stream().noneMatch(anomaly::mayFollowFrom))
+        .flatMap(anomaly -> like(anomaly).stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns whether it has no anomaly but waived ones. */

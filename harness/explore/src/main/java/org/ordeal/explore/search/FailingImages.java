@@ -1,8 +1,10 @@
 package org.ordeal.explore.search;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,24 +32,26 @@ import org.ordeal.verdict.findings.ImageEvidence;
  * The failing images, grouped by anomaly and cause. The helper proposes groups, and only the
  * process confirms one. The cause is the set of kinds of write that the shrunk image lacks.
  *
- * <p>A known cause could hide a new one in the same image. So some images are recovered again with
- * the writes of known causes given back, and the group of a known defect takes only images that fit
- * its signature. Thread-safe, but only one thread may use the process.
+ * <p>Each {@linkplain ImageResult#independent independent} anomaly of an image joins a group of its
+ * own, and the group of a known defect takes only images that fit its signature. A violation can
+ * still hide a second cause, an anomaly that seems to follow from it, or a check that it cut short.
+ * So the image is recovered again with the writes of the violation's cause given back, and is
+ * judged like any other. Thread-safe, but only one thread may use the process.
  */
 public final class FailingImages {
 
   /** Images that the process is given before a proposal counts as not confirmed. */
   private static final int MAX_TRIES = 3;
 
-  private static final int MAX_GROUPS = 40;
-
   /**
-   * Of the images of known causes, the first so many are tested for another, then one in so many.
+   * If a cause needs no loss, the first so many images are tested for another, then one in so many.
    */
   private static final int RETEST = 8;
 
   /** A group and its smallest image. */
   public record Kept(FailureGroup group, Image image) {}
+
+  private record Violation(Image image, ImageAnomaly anomaly) {}
 
   /** The judge's list of known defects. */
   public interface DefectLookup {
@@ -107,6 +111,10 @@ public final class FailingImages {
   private final BooleanSupplier inTime;
   private final Consumer<String> news;
   private final List<ImageGroup> groups = new ArrayList<>();
+
+  /** Violations whose images the process has yet to recover without their causes. */
+  private final Deque<Violation> unhealed = new ArrayDeque<>();
+
   private final Map<AnomalyKind, Object> shrinking = new ConcurrentHashMap<>();
 
   /**
@@ -138,59 +146,61 @@ public final class FailingImages {
         .anyMatch(group -> !group.anomaly().waived() && group.defect() == null);
   }
 
-  /** Returns the worst violation and the worst waived loss; others often follow from them. */
-  private static List<ImageAnomaly> worst(ImageResult outcome) {
-    return Stream.of(false, true)
-        .flatMap(
-            waived ->
-                outcome.anomalies().stream()
-                    .filter(anomaly -> anomaly.waived() == waived)
-                    .min(Comparator.comparingInt(ImageAnomaly::rank))
-                    .stream())
-        .toList();
-  }
-
   /** Takes an outcome of the helper, and shrinks the image with it if the cause may be new. */
   public void proposed(Recoverer helper, Image image, ImageResult outcome)
       throws IOException, InterruptedException {
-    for (ImageAnomaly anomaly : worst(outcome)) {
-      List<String> known = new ArrayList<>();
+    for (ImageAnomaly anomaly : outcome.independent()) {
       Optional<ImageGroup> group;
       // Many lanes meet a common failure at once. One shrinks it; the others may have another
       // cause.
       synchronized (shrinking.computeIfAbsent(anomaly.kind(), _ -> new Object())) {
-        group = count(image, anomaly, g -> !g.awaitsShrinking, known);
+        group = count(image, anomaly, g -> !g.awaitsShrinking);
         if (group.isEmpty()) {
           shrink(helper, image, anomaly);
         }
       }
-      if (group.isPresent() && !anomaly.waived() && retest(group.get())) {
+      Image healed = healed(image, anomaly).orElse(null);
+      if (healed != null) {
+        proposed(helper, healed, helper.recover(healed, healed.moment()));
+      } else if (group.filter(this::retest).isPresent()
+          && !shows(helper, image.with(List.of()), group.get())) {
         // A cause that needs no loss explains only an image that also fails without its losses.
-        Predicate<MissingWrite> stays = loss -> !known.isEmpty() && !known.contains(loss.kind());
-        Image healed = image.with(image.losses().stream().filter(stays).toList());
-        Optional<ImageAnomaly> still = helper.recover(healed, healed.moment()).like(anomaly);
-        if (still.isPresent() != known.isEmpty()) {
-          shrink(helper, still.isPresent() ? healed : image, still.orElse(anomaly));
-        }
+        shrink(helper, image, anomaly);
       }
     }
   }
 
   private synchronized boolean retest(ImageGroup group) {
-    return group.images < RETEST || group.images % RETEST == 0;
+    boolean due = group.images < RETEST || group.images % RETEST == 0;
+    return due && !group.anomaly().waived() && inTime.getAsBoolean();
   }
 
-  /** Counts an image for the first group that can explain it, and adds the causes of all. */
-  private synchronized Optional<ImageGroup> count(
-      Image image, ImageAnomaly anomaly, Predicate<ImageGroup> eligible, List<String> causes) {
-    Image expanded = image.expanded();
-    List<ImageGroup> matching =
-        groups.stream()
-            .filter(group -> group.anomaly().resembles(anomaly) && eligible.test(group))
-            .filter(group -> anomaly.waived() || group.explains(expanded, anomaly))
+  /**
+   * Returns an image without the causes of a violation. It is empty if the image has no such loss
+   * to give back, or if there is no time to shrink what it would show.
+   */
+  private synchronized Optional<Image> healed(Image image, ImageAnomaly anomaly) {
+    List<String> causes =
+        explaining(image, anomaly)
+            .filter(group -> group.smallest.complete())
+            .flatMap(group -> group.cause().stream())
             .toList();
-    matching.forEach(group -> causes.addAll(group.cause()));
-    Optional<ImageGroup> first = matching.stream().findFirst();
+    List<MissingWrite> rest = new ArrayList<>(image.losses());
+    boolean smaller = !anomaly.waived() && rest.removeIf(loss -> causes.contains(loss.kind()));
+    return smaller && inTime.getAsBoolean() ? Optional.of(image.with(rest)) : Optional.empty();
+  }
+
+  private Stream<ImageGroup> explaining(Image image, ImageAnomaly anomaly) {
+    Image expanded = image.expanded();
+    return groups.stream()
+        .filter(group -> group.anomaly().resembles(anomaly))
+        .filter(group -> anomaly.waived() || group.explains(expanded, anomaly));
+  }
+
+  /** Counts an image for the first group that can explain it. */
+  private synchronized Optional<ImageGroup> count(
+      Image image, ImageAnomaly anomaly, Predicate<ImageGroup> eligible) {
+    Optional<ImageGroup> first = explaining(image, anomaly).filter(eligible).findFirst();
     first.ifPresent(group -> join(group, image));
     return first;
   }
@@ -231,28 +241,29 @@ public final class FailingImages {
         return;
       }
     }
-    if (groups.size() < MAX_GROUPS || group.standing == Confirmation.CONFIRMED) {
-      groups.add(group);
-    }
+    groups.add(group);
   }
 
   /** Takes an outcome of the process. Shrinking is left to {@link #work}. */
-  public synchronized void shown(Image image, ImageResult outcome) {
-    for (ImageAnomaly anomaly : worst(outcome)) {
-      if (count(image, anomaly, g -> g.standing == Confirmation.CONFIRMED, new ArrayList<>())
-          .isEmpty()) {
-        ImageGroup group =
-            new ImageGroup(
-                new Shrunk(image, anomaly, image.losses().isEmpty()), Confirmation.CONFIRMED);
-        group.awaitsShrinking = !anomaly.waived() && !image.losses().isEmpty();
-        add(group);
-        news.accept(anomaly.describe());
-      }
+  public void shown(Image image, ImageResult outcome) {
+    outcome.independent().forEach(anomaly -> shown(image, anomaly));
+  }
+
+  private synchronized void shown(Image image, ImageAnomaly anomaly) {
+    unhealed.add(new Violation(image, anomaly));
+    if (count(image, anomaly, g -> g.standing == Confirmation.CONFIRMED).isEmpty()) {
+      ImageGroup group =
+          new ImageGroup(
+              new Shrunk(image, anomaly, image.losses().isEmpty()), Confirmation.CONFIRMED);
+      group.awaitsShrinking = !anomaly.waived() && !image.losses().isEmpty();
+      add(group);
+      news.accept(anomaly.describe());
     }
   }
 
   /**
-   * Does the most urgent work of the process: tries a proposal, or else shrinks what it has found.
+   * Does the most urgent work of the process: tries a proposal, shrinks what it has found, or
+   * recovers one of its images without the cause that shrinking has named.
    *
    * @param helper shrinks in place of the process where both agree; null if there is none
    * @return false if there was none
@@ -283,8 +294,17 @@ public final class FailingImages {
     proposal = proposal.or(() -> first(group -> !group.untried.isEmpty()));
     if (proposal.isPresent()) {
       confirm(proposal.get());
+      return true;
     }
-    return proposal.isPresent();
+    while (!unhealed.isEmpty() && first(group -> group.awaitsShrinking).isEmpty()) {
+      Violation next = unhealed.remove();
+      Image healed = healed(next.image, next.anomaly).orElse(null);
+      if (healed != null) {
+        shown(healed, process.recover(healed, healed.moment()));
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean shows(Recoverer recoverer, Image image, ImageGroup group)
@@ -319,13 +339,9 @@ public final class FailingImages {
         news.accept(shown.get().describe());
         dropExplainedBy(group);
       }
-      List<ImageAnomaly> others = new ArrayList<>(outcome.anomalies());
-      others.removeIf(
-          anomaly ->
-              shown.isPresent()
-                  && anomaly.waived() == shown.get().waived()
-                  && anomaly.rank() >= shown.get().rank());
-      shown(image, new ImageResult(others, outcome.obligations()));
+      outcome.independent().stream()
+          .filter(anomaly -> !anomaly.resembles(group.anomaly()))
+          .forEach(anomaly -> shown(image, anomaly));
     }
   }
 

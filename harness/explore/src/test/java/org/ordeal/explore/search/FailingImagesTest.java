@@ -1,6 +1,7 @@
 package org.ordeal.explore.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
@@ -24,6 +28,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 import org.ordeal.verdict.findings.ImageEvidence;
@@ -182,17 +187,129 @@ class FailingImagesTest {
     }
   }
 
-  @Test
-  void shouldNameTheDamageThatStopsTimers() {
-    ImageAnomaly stopped = new ImageAnomaly(AnomalyKind.NEVER_DELIVERED, "");
-    ImageAnomaly damage = new ImageAnomaly(AnomalyKind.DAMAGED_STORE, "");
-    ImageResult both = new ImageResult(List.of(stopped, damage), Obligations.NONE);
-    FailingImages failures = new FailingImages((_, _) -> both, DEFECTS, () -> false, _ -> {});
-    failures.shown(FakeImage.losing(3), both);
+  /** Reads an anomaly such as {@code LOST}, or a damage of the store such as {@code TORN_ENTRY}. */
+  private static ImageAnomaly anomaly(String name) {
+    return Stream.of(DamageKind.values())
+        .filter(damage -> damage.name().equals(name))
+        .map(damage -> AnomalyDetails.NONE.with("damage", damage))
+        .map(details -> new ImageAnomaly(AnomalyKind.DAMAGED_STORE, false, "", -1, details))
+        .findAny()
+        .orElseGet(() -> new ImageAnomaly(AnomalyKind.valueOf(name), ""));
+  }
 
-    assertThat(failures.groups())
-        .extracting(kept -> kept.group().anomaly())
-        .containsExactly(damage);
+  /** Returns a broker that shows one anomaly if write 19 is lost, and another for another write. */
+  private static Recoverer showing(String known, String other, int write) {
+    return (store, _) -> {
+      List<Integer> lost = ((Image) store).losses().stream().map(MissingWrite::write).toList();
+      return new ImageResult(
+          Stream.of(Map.entry(19, known), Map.entry(write, other))
+              .filter(cause -> lost.contains(cause.getKey()))
+              .map(cause -> anomaly(cause.getValue()))
+              .toList(),
+          Obligations.NONE);
+    };
+  }
+
+  /** Returns the groups of some images that the helper, or else the process, has recovered. */
+  private static List<FailureGroup> explore(boolean byHelper, Recoverer broker, Image... images)
+      throws Exception {
+    FailingImages failures = propose(broker, broker, byHelper ? images : new Image[0]);
+    for (Image image : byHelper ? new Image[0] : images) {
+      failures.shown(image, broker.recover(image, image.moment()));
+    }
+    return groups(failures);
+  }
+
+  /** The last four rows look like effects of the known defect, or like the defect itself. */
+  @ParameterizedTest
+  @CsvSource({
+    "SKIPPED_BY_TAG, VANISHED",
+    "LOST, NOT_FOUND_BY_KEY",
+    "TORN_ENTRY, BROKEN_CONFIG",
+    "LOST, UNEXPECTED",
+    "LOST, HIDDEN_MESSAGE",
+    "BROKEN_TIMERS, NEVER_DELIVERED",
+    "NEVER_DELIVERED, NEVER_DELIVERED"
+  })
+  void shouldFindANewFailureBesideAKnownDefectInOneImage(String known, String other)
+      throws Exception {
+    for (boolean byHelper : List.of(true, false)) {
+      assertThat(explore(byHelper, showing(known, other, 3), FakeImage.losing(3, 19)))
+          .filteredOn(group -> group.fails() && group.known() == null)
+          .extracting(FailureGroup::anomaly, group -> group.story().losses())
+          .containsExactly(tuple(anomaly(other), List.of("3")));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SKIPPED_BY_TAG, VANISHED",
+    "LOST, BROKEN_CONFIG",
+    "LOST, BROKEN_TIMERS",
+    "UNEXPECTED, HIDDEN_MESSAGE",
+    "BROKEN_CONFIG, NEVER_DELIVERED"
+  })
+  void shouldRuleOnEachViolationOfOneLostWrite(String worst, String other) throws Exception {
+    for (boolean byHelper : List.of(true, false)) {
+      assertThat(explore(byHelper, showing(worst, other, 19), FakeImage.losing(19, 27)))
+          .extracting(FailureGroup::anomaly)
+          .containsExactlyInAnyOrder(anomaly(worst), anomaly(other));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LOST, UNEXPECTED",
+    "LOST, HIDDEN_MESSAGE",
+    "NOT_SERVING, WRONG_ENTRY",
+    "BROKEN_TIMERS, NEVER_DELIVERED",
+    "WRONG_ENTRY, NEVER_DELIVERED",
+    "TORN_ENTRY, TORN_ENTRY"
+  })
+  void shouldReportNoEffectThatEndsWithItsKnownCause(String known, String effect) throws Exception {
+    for (boolean byHelper : List.of(true, false)) {
+      assertThat(explore(byHelper, showing(known, effect, 19), FakeImage.losing(19, 27)))
+          .singleElement()
+          .matches(group -> group.known() != null && group.images() == 1)
+          .extracting(FailureGroup::anomaly)
+          .isEqualTo(anomaly(known));
+    }
+  }
+
+  @Test
+  void shouldLetNoViolationFollowFromAWaivedLoss() {
+    ImageAnomaly waived = new ImageAnomaly(AnomalyKind.LOST, true, "", -1, AnomalyDetails.NONE);
+    List<ImageAnomaly> both = List.of(waived, anomaly("UNEXPECTED"));
+
+    assertThat(new ImageResult(both, Obligations.NONE).independent()).isEqualTo(both);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"27, 1", "26, 0"})
+  void shouldTestEveryImageOfAKnownDefectForAnotherCause(int write, int news) throws Exception {
+    Image[] images = new Image[10];
+    Arrays.fill(images, FakeImage.losing(19));
+    images[9] = FakeImage.losing(19, write);
+
+    assertThat(explore(true, showing("LOST", "LOST", 27), images))
+        .filteredOn(group -> group.known() == null)
+        .hasSize(news);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"27, true", "19, false"})
+  void shouldKeepANewFailureAfterManyGroupsOfKnownDefects(int write, boolean isNew)
+      throws Exception {
+    FailingImages failures = propose(losesIf(_ -> false), losesIf(lost -> lost.contains(write)));
+    for (int part = 0; part < 50; part++) {
+      AnomalyDetails damaged = AnomalyDetails.of("m" + AnomalyDetails.DIFFERS_IN + part);
+      ImageResult known = ImageResult.failure(AnomalyKind.UNEXPECTED, "", damaged);
+      failures.shown(FakeImage.losing(19), known);
+    }
+    Recoverer helper = losesIf(lost -> lost.contains(write));
+    failures.proposed(helper, FakeImage.losing(write), ImageResult.failure(AnomalyKind.LOST, ""));
+
+    assertThat(groups(failures).stream().anyMatch(group -> group.known() == null)).isEqualTo(isNew);
   }
 
   @Test
