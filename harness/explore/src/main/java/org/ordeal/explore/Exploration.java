@@ -241,7 +241,7 @@ public final class Exploration {
       return;
     }
     Recording load = new Recording(record, system.layout(), null);
-    BrokerProcess process = process(broker, ledger, fixture);
+    BrokerProcess process = process(broker, ledger, waivers, fixture);
     process.kill();
     RecordedSyncs syncs = owesSyncs() ? RecordedSyncs.of(load, ledger) : RecordedSyncs.NOT_OWED;
     syncs
@@ -305,12 +305,10 @@ public final class Exploration {
         KnownDefects.of(traits, spec.configuration()), kind, details, image);
   }
 
-  private BrokerProcess process(ClusterNode broker, Ledger ledger, ExplorationFixture fixture) {
-    return new BrokerProcess(
-        broker,
-        new ImageCheck(ledger, waivers),
-        fixture.scratch().resolve("image"),
-        traits.lineage());
+  private BrokerProcess process(
+      ClusterNode broker, Ledger ledger, CrashGuarantee guarantee, ExplorationFixture fixture) {
+    ImageCheck check = new ImageCheck(ledger, guarantee);
+    return new BrokerProcess(broker, check, fixture.scratch().resolve("image"), traits.lineage());
   }
 
   /**
@@ -319,13 +317,7 @@ public final class Exploration {
    */
   private Ledger calibrated(Ledger ledger, ClusterNode broker, ExplorationFixture fixture)
       throws InterruptedException {
-    ImageResult intact =
-        new BrokerProcess(
-                broker,
-                new ImageCheck(ledger, waivers.strict()),
-                fixture.scratch(),
-                traits.lineage())
-            .inspect(Moment.END);
+    ImageResult intact = process(broker, ledger, waivers.strict(), fixture).inspect(Moment.END);
     Set<AnomalyKind> lacking = intact.lackingFeatures();
     for (ImageAnomaly anomaly : intact.anomalies()) {
       if (!lacking.contains(anomaly.kind())) {
@@ -434,7 +426,7 @@ public final class Exploration {
     Moment crash = Documents.read(image.resolve(MOMENT), Moment.class);
     try (ExplorationFixture fixture =
         new ExplorationFixture(system, cluster, spec.metadata(), directory)) {
-      return process(fixture.launch(null), ledger, fixture)
+      return process(fixture.launch(null), ledger, waivers, fixture)
           .recover(
               to -> FileTree.copy(image.resolve("store"), to, LinkOption.NOFOLLOW_LINKS), crash);
     }

@@ -24,7 +24,6 @@ import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.explore.check.MessageAccess.FullAccess;
 import org.ordeal.explore.check.MessageAccess.Refusal;
 import org.ordeal.explore.check.MessageAccess.StoreAccess;
-import org.ordeal.explore.check.RetryTimeout.BrokerCall;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Count;

@@ -10,7 +10,6 @@ import java.util.Set;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
-import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * The result of recovering one image. Immutable.
@@ -26,13 +25,7 @@ public record ImageResult(
 
   /** Returns the outcome of a broker that could not be asked. */
   public static ImageResult failure(AnomalyKind kind, String example) {
-    return failure(kind, example, AnomalyDetails.NONE);
-  }
-
-  /** Returns the same with the details of its end. */
-  public static ImageResult failure(AnomalyKind kind, String example, AnomalyDetails details) {
-    return new ImageResult(
-        List.of(new ImageAnomaly(kind, false, example, -1, details)), Obligations.NONE);
+    return new ImageResult(List.of(new ImageAnomaly(kind, example)), Obligations.NONE);
   }
 
   /** Returns its anomaly that resembles another one. */

@@ -8,11 +8,6 @@ final class RetryTimeout {
 
   private static final long MAX_PAUSE_MILLIS = 100;
 
-  /** Requests to a broker. */
-  interface BrokerCall {
-    void run() throws IOException, InterruptedException;
-  }
-
   /** A condition that takes requests to a broker. */
   interface BrokerCondition {
     boolean holds() throws IOException, InterruptedException;

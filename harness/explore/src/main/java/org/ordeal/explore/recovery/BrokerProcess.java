@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.Polling;
+import org.ordeal.explore.check.BrokerCall;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageCheck;
 import org.ordeal.explore.check.ImageResult;
@@ -21,6 +22,7 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
@@ -52,13 +54,12 @@ public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory, 
     return recover(directory, crash, () -> {});
   }
 
-  /** A step between the start and the inspection. */
-  public interface Started {
-    void run() throws IOException, InterruptedException;
-  }
-
-  /** Starts the broker on a directory, inspects it, and kills it. */
-  public ImageResult recover(Path store, Moment crash, Started started)
+  /**
+   * Starts the broker on a directory, inspects it, and kills it.
+   *
+   * @param started runs between the start and the inspection
+   */
+  public ImageResult recover(Path store, Moment crash, BrokerCall started)
       throws IOException, InterruptedException {
     kill();
     Files.deleteIfExists(node.store());
@@ -119,10 +120,10 @@ public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory, 
     List<String> lines = node.lastLogLines(LOG_LINES);
     String error = lines.stream().filter(ERROR.asPredicate()).findFirst().orElse(null);
     int code = node.exitCode().orElse(-1);
-    return ImageResult.failure(
-        AnomalyKind.DOES_NOT_START,
-        "It ends with exit code " + code + (error == null ? "." : ": " + error.strip()),
-        AnomalyDetails.NONE.ended(code, error));
+    String end = "It ends with exit code " + code + (error == null ? "." : ": " + error.strip());
+    AnomalyDetails details = AnomalyDetails.NONE.ended(code, error);
+    ImageAnomaly ended = new ImageAnomaly(AnomalyKind.DOES_NOT_START, false, end, -1, details);
+    return new ImageResult(List.of(ended), Obligations.NONE);
   }
 
   /** Kills the broker, if it runs. */

@@ -24,6 +24,7 @@ import org.ordeal.faults.disk.crash.DiskEvent;
 import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
+import org.ordeal.faults.disk.trace.Page;
 
 /**
  * Generates random images that differ from all earlier ones. The events of the records fall into
@@ -38,7 +39,6 @@ public final class ImageGenerator {
   private static final String TARGET = "targeted: ";
   private static final String ACKNOWLEDGEMENT = "acknowledgement: ";
   private static final String SEVERAL_PAGES = "write several pages";
-  private static final int PAGE_BYTES = 4096;
   private static final int SECTOR_BYTES = 512;
 
   /** The ways to damage a store around one write. */
@@ -95,7 +95,7 @@ public final class ImageGenerator {
       DiskEvent event = recording.events().get(number);
       FileClass files = recording.classOf(event.path());
       String verb = event.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-      boolean several = event.kind() == EventType.WRITE && event.length() > PAGE_BYTES;
+      boolean several = event.kind() == EventType.WRITE && event.length() > Page.BYTES;
       // Every long append to a log ends on a new page.
       if (event.kind() == EventType.WRITE
           && pages.add(event.lastPage() + event.path())
@@ -243,12 +243,12 @@ public final class ImageGenerator {
     if (point.writes().get(write).kind() != WriteKind.PAGE) {
       return point.losing(List.of(write));
     }
-    int cut = SECTOR_BYTES * random.nextInt(1, PAGE_BYTES / SECTOR_BYTES);
+    int cut = SECTOR_BYTES * random.nextInt(1, Page.BYTES / SECTOR_BYTES);
     boolean head = random.nextBoolean();
     return new CrashImage(
         at,
         List.of(),
-        List.of(new CrashImage.Tear(write, head ? 0 : cut, head ? cut : PAGE_BYTES)));
+        List.of(new CrashImage.Tear(write, head ? 0 : cut, head ? cut : Page.BYTES)));
   }
 
   /** Counts an image that has an outcome. */

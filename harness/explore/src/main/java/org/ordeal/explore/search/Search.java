@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.explore.check.BrokerCall;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
@@ -64,10 +65,6 @@ public final class Search {
    * @param recording null if the image itself has failed, or nothing can be recorded
    */
   public record RecordedStart(ImageResult outcome, @Nullable Recording recording) {}
-
-  private interface SearchTask {
-    void run() throws IOException, InterruptedException;
-  }
 
   private final Recording load;
   private final Recoverer process;
@@ -166,7 +163,7 @@ public final class Search {
    * @param lanes the number of images that the helper takes at a time
    */
   public void run(@Nullable Recoverer helper, int lanes) throws IOException, InterruptedException {
-    List<SearchTask> works = new ArrayList<>();
+    List<BrokerCall> works = new ArrayList<>();
     works.add(() -> byProcess(helper));
     for (int lane = 0; helper != null && lane < lanes; lane++) {
       busyLanes.incrementAndGet();
@@ -203,7 +200,7 @@ public final class Search {
     }
   }
 
-  private void guard(SearchTask work, CountDownLatch done) {
+  private void guard(BrokerCall work, CountDownLatch done) {
     try {
       work.run();
     } catch (IOException | InterruptedException | RuntimeException | Error e) {

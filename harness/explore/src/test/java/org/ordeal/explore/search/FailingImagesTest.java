@@ -303,8 +303,8 @@ class FailingImagesTest {
     FailingImages failures = propose(losesIf(_ -> false), losesIf(lost -> lost.contains(write)));
     for (int part = 0; part < 50; part++) {
       AnomalyDetails damaged = AnomalyDetails.of("m" + AnomalyDetails.DIFFERS_IN + part);
-      ImageResult known = ImageResult.failure(AnomalyKind.UNEXPECTED, "", damaged);
-      failures.shown(FakeImage.losing(19), known);
+      ImageAnomaly known = new ImageAnomaly(AnomalyKind.UNEXPECTED, false, "", -1, damaged);
+      failures.shown(FakeImage.losing(19), new ImageResult(List.of(known), Obligations.NONE));
     }
     Recoverer helper = losesIf(lost -> lost.contains(write));
     failures.proposed(helper, FakeImage.losing(write), ImageResult.failure(AnomalyKind.LOST, ""));
