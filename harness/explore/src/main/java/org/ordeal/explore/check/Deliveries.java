@@ -62,7 +62,7 @@ final class Deliveries {
       int left = body.length - at;
       int size = left < Integer.BYTES ? 0 : all.getInt(at);
       if (size < Integer.BYTES || size > left) {
-        deliveries.add(new Served("", -1, -1, List.of("length (%d)".formatted(size))));
+        deliveries.add(new Served("", -1, -1, List.of("length")));
         break;
       }
       MessageBytes key = new MessageBytes(body, at, at + size);
