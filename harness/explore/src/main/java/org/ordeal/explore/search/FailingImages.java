@@ -237,6 +237,7 @@ public final class FailingImages {
           same.smallest = group.smallest;
           same.standing = Confirmation.CONFIRMED;
           same.untried.clear();
+          dropExplainedBy(same);
         }
         return;
       }
@@ -252,10 +253,9 @@ public final class FailingImages {
   private synchronized void shown(Image image, ImageAnomaly anomaly) {
     unhealed.add(new Violation(image, anomaly));
     if (count(image, anomaly, g -> g.standing == Confirmation.CONFIRMED).isEmpty()) {
-      ImageGroup group =
-          new ImageGroup(
-              new Shrunk(image, anomaly, image.losses().isEmpty()), Confirmation.CONFIRMED);
-      group.awaitsShrinking = !anomaly.waived() && !image.losses().isEmpty();
+      Shrunk whole = new Shrunk(image, anomaly, image.losses().isEmpty());
+      ImageGroup group = new ImageGroup(whole, Confirmation.CONFIRMED);
+      group.awaitsShrinking = !anomaly.waived() && !whole.complete();
       add(group);
       news.accept(anomaly.describe());
     }

@@ -276,6 +276,26 @@ class FailingImagesTest {
     }
   }
 
+  /** Unshrunk, the image of a known defect would look new when the time is over. */
+  @ParameterizedTest
+  @CsvSource({"LOST, 1", "VANISHED, 2"})
+  void shouldDropALargeImageOnceTheProcessShowsItsCause(AnomalyKind large, int groups)
+      throws Exception {
+    Recoverer broker = losesIf(_ -> true);
+    FailingImages failures =
+        new FailingImages(
+            broker,
+            (_, _, image) ->
+                image.lacks().isEmpty() ? new DefectMatch("old", "", "", Map.of()) : null,
+            () -> true,
+            _ -> {});
+    failures.proposed(broker, FakeImage.losing(), ImageResult.failure(AnomalyKind.LOST, ""));
+    failures.shown(FakeImage.losing(3), ImageResult.failure(large, ""));
+    failures.shown(FakeImage.losing(), ImageResult.failure(AnomalyKind.LOST, ""));
+
+    assertThat(failures.groups()).hasSize(groups).allMatch(kept -> kept.group().fails());
+  }
+
   @Test
   void shouldLetNoViolationFollowFromAWaivedLoss() {
     ImageAnomaly waived = new ImageAnomaly(AnomalyKind.LOST, true, "", -1, AnomalyDetails.NONE);
