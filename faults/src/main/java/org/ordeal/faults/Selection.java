@@ -1,7 +1,11 @@
 package org.ordeal.faults;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -196,9 +200,10 @@ public final class Selection {
   private static List<String> others(List<PlannedNode> members, InjectionRequest request)
       throws FaultException {
     List<String> others =
-        of(members, NodeKind.BROKER).stream()
-            .filter(member -> groupsHit(members, request).contains(member.group()))
-            .map(PlannedNode::name)
+        groups(members).values().stream()
+            .map(group -> group.stream().map(PlannedNode::name).toList())
+            .filter(names -> !Collections.disjoint(names, request.hitByOthers()))
+            .flatMap(List::stream)
             .filter(name -> !request.hitByOthers().contains(name))
             .toList();
     if (others.isEmpty()) {
@@ -207,14 +212,6 @@ public final class Selection {
               .formatted(request.target()));
     }
     return others;
-  }
-
-  private static List<String> groupsHit(List<PlannedNode> members, InjectionRequest request) {
-    return members.stream()
-        .filter(member -> request.hitByOthers().contains(member.name()))
-        .map(PlannedNode::group)
-        .distinct()
-        .toList();
   }
 
   private static PlannedNode hitBroker(List<PlannedNode> members, InjectionRequest request)
@@ -319,11 +316,8 @@ public final class Selection {
 
   /** The brokers of each group, by group, in order. */
   public static Map<String, List<PlannedNode>> groups(List<PlannedNode> members) {
-    Map<String, List<PlannedNode>> groups = new LinkedHashMap<>();
-    for (PlannedNode broker : of(members, NodeKind.BROKER)) {
-      groups.computeIfAbsent(broker.group(), any -> new ArrayList<>()).add(broker);
-    }
-    return groups;
+    return of(members, NodeKind.BROKER).stream()
+        .collect(groupingBy(PlannedNode::group, LinkedHashMap::new, toList()));
   }
 
   /** Returns the names of the brokers of the last group. */
