@@ -76,7 +76,7 @@ public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory, 
       started.run();
       ImageResult served = inspect(crash);
       kill();
-      return lineage == Lineage.APACHE ? withDamage(served) : served;
+      return lineage == Lineage.APACHE ? withDamage(served, node.store()) : served;
     } catch (FaultException e) {
       throw new IOException(e.getMessage(), e);
     } finally {
@@ -84,10 +84,15 @@ public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory, 
     }
   }
 
-  /** Adds the damage that the recovery has left in the store. */
-  private ImageResult withDamage(ImageResult served) throws IOException {
-    CheckResult store = StoreVerdict.of(List.of(List.of(node.store())));
-    if (store.verdict() == Verdict.UNKNOWN && served.passed()) {
+  /**
+   * Adds the damage that the recovery has left in the store.
+   *
+   * @throws IOException if the broker serves plain messages from a store that cannot be read
+   */
+  static ImageResult withDamage(ImageResult served, Path files) throws IOException {
+    CheckResult store = StoreVerdict.of(List.of(List.of(files)));
+    if (store.verdict() == Verdict.UNKNOWN
+        && served.anomalies().stream().noneMatch(ImageAnomaly::breaksPlainMessages)) {
       throw new IOException(store.reason());
     }
     Stream<ImageAnomaly> damage =
