@@ -37,8 +37,7 @@ public record AnomalyMatch(
     @Nullable Pattern log) {
 
   boolean matches(AnomalyKind kind, AnomalyDetails fields) {
-    Long early = fields.earlyMillis();
-    List<String> parts = fields.damagedParts();
+
     return is(anomaly, kind)
         && is(stage, fields.stage())
         && is(observed, fields.observed())
@@ -48,14 +47,20 @@ public record AnomalyMatch(
         && is(misplaced, fields.misplaced())
         && is(offset, fields.offset())
         && is(exitCode, fields.exitCode())
-        && (consumer == null || fields.isConsumer(consumer))
-        && (damaged == null
-            || (!parts.isEmpty() && parts.stream().allMatch(damaged.asMatchPredicate())))
-        && (maxEarlyMillis == null || (early != null && early <= maxEarlyMillis))
-        && (log == null || (fields.logLine() != null && log.matcher(fields.logLine()).find()));
+        && meetsBounds(fields);
   }
 
   private static <T> boolean is(@Nullable T wanted, @Nullable T found) {
     return wanted == null || wanted.equals(found);
+  }
+
+  private boolean meetsBounds(AnomalyDetails fields) {
+    Long early = fields.earlyMillis();
+    List<String> parts = fields.damagedParts();
+    return (consumer == null || fields.isConsumer(consumer))
+        && (damaged == null
+            || (!parts.isEmpty() && parts.stream().allMatch(damaged.asMatchPredicate())))
+        && (maxEarlyMillis == null || (early != null && early <= maxEarlyMillis))
+        && (log == null || (fields.logLine() != null && log.matcher(fields.logLine()).find()));
   }
 }
