@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

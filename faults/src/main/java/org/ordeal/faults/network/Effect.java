@@ -31,6 +31,9 @@ interface Effect {
 
   /** Judges a probe that must take some time; a node that was as slow before proves nothing. */
   private static ProbeVerdict slowed(double minMillis, ProbeResult before, ProbeResult during) {
+    if (!during.answered()) {
+      return ProbeVerdict.OPEN;
+    }
     if (during.millis() < minMillis) {
       return ProbeVerdict.CONTRADICTED;
     }
@@ -94,9 +97,6 @@ interface Effect {
 
     @Override
     public ProbeVerdict judge(int streams, ProbeResult before, ProbeResult during) {
-      if (!during.answered()) {
-        return ProbeVerdict.OPEN;
-      }
       double min = TOLERANCE * streams * Math.max(0, latencyMillis - jitterMillis);
       return slowed(min, before, during);
     }
@@ -128,9 +128,6 @@ interface Effect {
 
     @Override
     public ProbeVerdict judge(int streams, ProbeResult before, ProbeResult during) {
-      if (!during.answered()) {
-        return ProbeVerdict.OPEN;
-      }
       return slowed(TOLERANCE * expectedMillis(), before, during);
     }
 
