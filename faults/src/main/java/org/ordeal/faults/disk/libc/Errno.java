@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Linux's error numbers, as far as a file system gives them (the same on x86-64 and arm64). Users
- * name them in faults, so {@link #number} reads all fields by reflection.
+ * name them in faults, so {@link #number} reads the fields by reflection.
  */
 public final class Errno {
   public static final int EPERM = 1;
@@ -54,13 +54,12 @@ public final class Errno {
    * @throws IllegalArgumentException if it is not known here
    */
   public static int number(String name) {
-    for (Map.Entry<Integer, String> entry : NAMES.entrySet()) {
-      if (entry.getValue().equals(name)) {
-        return entry.getKey();
-      }
+    try {
+      return Errno.class.getField(name).getInt(null);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(
+          "There is no error \"" + name + "\"; EIO, ENOSPC, EROFS, EDQUOT are some.", e);
     }
-    throw new IllegalArgumentException(
-        "There is no error \"" + name + "\"; EIO, ENOSPC, EROFS, EDQUOT are some.");
   }
 
   private static Map<Integer, String> names() {
