@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
 import org.ordeal.history.NodeKind;
@@ -40,8 +41,8 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
   /** Returns the NameServers as a client node must be told: {@code ns0:9876;ns1:9876}. */
   String nameServerAddresses();
 
-  /** Returns each broker's name and its address as a client node must be told: {@code n0:10911}. */
-  Map<String, String> brokerAddresses();
+  /** Returns the address of a server as a client node must be told: {@code n0:10911}. */
+  String namedAddress(PlannedNode node);
 
   /** Returns the roles that the brokers report now, in order of {@link #nodes}. */
   List<RoleReport> roles() throws InterruptedException;

@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -303,16 +302,14 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public String nameServerAddresses() {
-    return spec().members(NodeKind.NAMESERVER).stream().map(this::named).collect(joining(";"));
+    return spec().members(NodeKind.NAMESERVER).stream()
+        .map(this::namedAddress)
+        .collect(joining(";"));
   }
 
   @Override
-  public Map<String, String> brokerAddresses() {
-    Map<String, String> brokers = new LinkedHashMap<>();
-    for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
-      brokers.put(broker.name(), named(broker));
-    }
-    return brokers;
+  public String namedAddress(PlannedNode node) {
+    return node.name() + ":" + addresses.seen(node, node, listen(node));
   }
 
   @Override
@@ -563,10 +560,6 @@ public final class ServingCluster implements RunningCluster {
   }
 
   /** Returns a node's address for clients as a client node must be told. */
-  private String named(PlannedNode node) {
-    return node.name() + ":" + addresses.seen(node, node, listen(node));
-  }
-
   private Port listen(PlannedNode member) {
     return system().ports(spec(), member).stream()
         .filter(port -> port.name().equals("listen"))

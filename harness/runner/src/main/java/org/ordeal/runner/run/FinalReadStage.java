@@ -321,12 +321,10 @@ record FinalReadStage(
   private List<ServingNode> brokers() {
     List<ServingNode> nodes = new ArrayList<>();
     for (ClusterNode node : cluster.brokerNodes()) {
-      String address = cluster.brokerAddresses().get(node.name());
-      if (address != null) {
-        nodes.add(
-            new ServingNode(
-                node.name(), node.member().group(), address, node.state() == NodeState.GONE));
-      }
+      String address = cluster.namedAddress(node.member());
+      nodes.add(
+          new ServingNode(
+              node.name(), node.member().group(), address, node.state() == NodeState.GONE));
     }
     return nodes;
   }

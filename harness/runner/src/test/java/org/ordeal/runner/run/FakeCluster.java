@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CyclicBarrier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -84,12 +82,8 @@ final class FakeCluster implements RunningCluster {
   }
 
   @Override
-  public Map<String, String> brokerAddresses() {
-    Map<String, String> addresses = new TreeMap<>();
-    for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
-      addresses.put(broker.name(), broker.name() + ":10911");
-    }
-    return addresses;
+  public String namedAddress(PlannedNode broker) {
+    return broker.name() + ":10911";
   }
 
   @Override
