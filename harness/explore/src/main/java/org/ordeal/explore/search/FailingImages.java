@@ -51,7 +51,7 @@ public final class FailingImages {
   /** A group and its smallest image. */
   public record Kept(FailureGroup group, Image image) {}
 
-  private record Violation(Image image, ImageAnomaly anomaly) {}
+  private record FailingImage(Image image, ImageAnomaly anomaly) {}
 
   /** The judge's list of known defects. */
   public interface DefectLookup {
@@ -113,7 +113,7 @@ public final class FailingImages {
   private final List<ImageGroup> groups = new ArrayList<>();
 
   /** Violations whose images the process has yet to recover without their causes. */
-  private final Deque<Violation> unhealed = new ArrayDeque<>();
+  private final Deque<FailingImage> unhealed = new ArrayDeque<>();
 
   private final Map<AnomalyKind, Object> shrinking = new ConcurrentHashMap<>();
 
@@ -236,6 +236,7 @@ public final class FailingImages {
         if (group.standing == Confirmation.CONFIRMED && same.standing != Confirmation.CONFIRMED) {
           same.smallest = group.smallest;
           same.standing = Confirmation.CONFIRMED;
+          same.awaitsShrinking = group.awaitsShrinking;
           same.untried.clear();
           dropExplainedBy(same);
         }
@@ -251,7 +252,7 @@ public final class FailingImages {
   }
 
   private synchronized void shown(Image image, ImageAnomaly anomaly) {
-    unhealed.add(new Violation(image, anomaly));
+    unhealed.add(new FailingImage(image, anomaly));
     if (count(image, anomaly, g -> g.standing == Confirmation.CONFIRMED).isEmpty()) {
       Shrunk whole = new Shrunk(image, anomaly, image.losses().isEmpty());
       ImageGroup group = new ImageGroup(whole, Confirmation.CONFIRMED);
@@ -297,7 +298,7 @@ public final class FailingImages {
       return true;
     }
     while (!unhealed.isEmpty() && first(group -> group.awaitsShrinking).isEmpty()) {
-      Violation next = unhealed.remove();
+      FailingImage next = unhealed.remove();
       Image healed = healed(next.image, next.anomaly).orElse(null);
       if (healed != null) {
         shown(healed, process.recover(healed, healed.moment()));

@@ -276,6 +276,17 @@ class FailingImagesTest {
     }
   }
 
+  /** Only the cause of a shrunk group is given back to other images. */
+  @Test
+  void shouldShrinkAnImageOfTheProcessThatReplacesAProposal() throws Exception {
+    Recoverer broker = losesIf(lost -> lost.contains(19));
+    FailingImages failures = new FailingImages(broker, DEFECTS, () -> true, _ -> {});
+    failures.proposed(broker, FakeImage.losing(19), ImageResult.failure(AnomalyKind.LOST, ""));
+    failures.shown(FakeImage.losing(18, 19), ImageResult.failure(AnomalyKind.LOST, ""));
+
+    assertThat(groups(failures)).singleElement().matches(FailureGroup::shrunk);
+  }
+
   /** Unshrunk, the image of a known defect would look new when the time is over. */
   @ParameterizedTest
   @CsvSource({"LOST, 1", "VANISHED, 2"})
