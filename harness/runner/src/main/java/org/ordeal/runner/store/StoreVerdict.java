@@ -1,5 +1,7 @@
 package org.ordeal.runner.store;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.Multimap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,9 +29,9 @@ public final class StoreVerdict {
   private StoreVerdict() {}
 
   /**
-   * Returns one anomaly for each kind of damage in each queue or file, with its cause and the
-   * number of its messages, and all reports as details. Offsets and topics are judged by the
-   * history: only it tells what a load has committed or deleted.
+   * Returns one anomaly for each cause in each queue or file, and all reports as details. The first
+   * anomaly of a cause also counts the messages that the cause has hidden or moved. Offsets and
+   * topics are judged by the history: only it tells what a load has committed or deleted.
    *
    * @param groups the stores of each group, each within the directory of its node
    */
@@ -46,7 +48,14 @@ public final class StoreVerdict {
     }
     List<Anomaly> found = new ArrayList<>();
     for (StoreReport report : reports) {
+      // A known defect in one queue must not hide the same damage in another.
+      Multimap<Object, StoreDamage> places = LinkedListMultimap.create();
       for (StoreDamage one : report.damages()) {
+        boolean own = one.kind() == one.cause() && places.containsKey(one.cause());
+        places.put(own ? one : one.cause(), one);
+      }
+      for (Collection<StoreDamage> place : places.asMap().values()) {
+        StoreDamage one = place.iterator().next();
         if (!OF_HISTORY.contains(one.cause())) {
           String summary =
               "The store of %s is damaged. %s %s"
@@ -54,7 +63,8 @@ public final class StoreVerdict {
           var details = AnomalyDetails.NONE.node(report.store()).with("damage", one.cause());
           if (!one.messages().isEmpty()) {
             long position = one.messages().getFirst().position();
-            details = details.with("messages", one.count()).with("logPosition", position);
+            long messages = place.stream().mapToLong(StoreDamage::count).sum();
+            details = details.with("messages", messages).with("logPosition", position);
           }
           found.add(new Anomaly(AnomalyKind.DAMAGED_STORE, null, summary, List.of(), details));
         }

@@ -249,7 +249,7 @@ class StoreCheckTest {
     assertThat(damages).extracting(StoreDamage::cause).containsOnly(DamageKind.WRONG_ENTRY);
     assertThat(StoreVerdict.of(List.of(List.of(store.root))).found())
         .extracting(one -> one.details().occurrences())
-        .containsExactly(1L, 4L, 4L);
+        .containsExactly(9L);
   }
 
   @Test
