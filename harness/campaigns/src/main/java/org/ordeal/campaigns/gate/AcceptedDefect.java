@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import static org.ordeal.history.AnomalyKind.DAMAGED_STORE;
 import static org.ordeal.history.AnomalyKind.GONE_AFTER_RESTART;
 import static org.ordeal.history.AnomalyKind.LOST;
 import static org.ordeal.history.AnomalyKind.UNREADABLE;
@@ -62,7 +63,8 @@ record AcceptedDefect(int line, String defectId, long messages, long anomalies, 
   }
 
   /**
-   * Returns the missing messages of a run that neither a waiver nor another defect accounts for.
+   * Returns the missing messages of a run that neither a waiver nor another defect accounts for. If
+   * there are any, the stores may show more of them than the clients have seen.
    */
   static long messages(String id, JudgedRun run) {
     long own = 0;
@@ -89,14 +91,21 @@ record AcceptedDefect(int line, String defectId, long messages, long anomalies, 
       own += id(failure).equals(id) ? missing : 0;
       others += id(failure).equals(id) ? 0 : missing;
     }
-    return Math.max(own, run.results().missingMessages() - others);
+    long missing = Math.max(own, run.results().missingMessages() - others);
+    return missing == 0 ? 0 : Math.max(missing, count(id, run, DAMAGED_STORE));
   }
 
   /** Returns the anomalies of a defect in a run that follow from no missing message. */
   static long anomalies(String id, JudgedRun run) {
+    long ofMessages = messages(id, run) == 0 ? 0 : count(id, run, DAMAGED_STORE);
+    return count(id, run, AnomalyKind.values()) - ofMessages;
+  }
+
+  /** Counts some kinds of anomaly in those failures of a defect that have lost no message. */
+  private static long count(String id, JudgedRun run, AnomalyKind... kinds) {
     return run.results().failures().stream()
         .filter(failure -> id(failure).equals(id) && count(failure, LOST, UNREADABLE) == 0)
-        .mapToLong(failure -> count(failure, AnomalyKind.values()))
+        .mapToLong(failure -> count(failure, kinds))
         .sum();
   }
 

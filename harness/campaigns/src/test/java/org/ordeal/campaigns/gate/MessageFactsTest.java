@@ -147,15 +147,26 @@ class MessageFactsTest {
     assertThat(decide().open()).isEqualTo(withoutFact == 0);
   }
 
-  /** The policy accepts 400 anomalies of short-queues. Clients have missed 90 messages. */
+  /** The policy accepts 200 messages of short-queues. Clients have missed 90 messages. */
   @ParameterizedTest
-  @CsvSource({"90, true", "200, true", "401, false"})
+  @CsvSource({"90, true", "200, true", "201, false"})
   void shouldLimitTheHiddenMessagesOfOneQueue(long hidden, boolean open) throws IOException {
     copy(CASES.resolve("recovery-cuts-log"));
     findInLogs(3, 90);
     hide(1, hidden);
 
     assertThat(decide().open()).isEqualTo(open);
+    assertThat(AcceptedDefect.messages("short-queues", judge(run))).isEqualTo(hidden);
+  }
+
+  /** A send without an answer can be hidden too, and no client misses it. */
+  @Test
+  void shouldNotChargeTheHiddenMessagesOfALossAsFurtherAnomalies() throws IOException {
+    copy(CASES.resolve("recovery-cuts-log"));
+    long without = AcceptedDefect.anomalies("short-queues", judge(run));
+    hide(1, 91);
+
+    assertThat(AcceptedDefect.anomalies("short-queues", judge(run))).isEqualTo(without);
   }
 
   @ParameterizedTest
