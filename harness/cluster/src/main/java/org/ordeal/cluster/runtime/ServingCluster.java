@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_RUNTIME_INFO;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_BROKER_CONFIG;
+import static org.ordeal.history.NodeKind.NAMESERVER;
 
 import com.google.common.collect.Iterables;
 import eu.rekawek.toxiproxy.Proxy;
@@ -302,9 +303,7 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public String nameServerAddresses() {
-    return spec().members(NodeKind.NAMESERVER).stream()
-        .map(this::namedAddress)
-        .collect(joining(";"));
+    return spec().members(NAMESERVER).stream().map(this::namedAddress).collect(joining(";"));
   }
 
   @Override
@@ -417,7 +416,7 @@ public final class ServingCluster implements RunningCluster {
   }
 
   private boolean registered(PlannedNode broker) {
-    return spec().members(NodeKind.NAMESERVER).stream()
+    return spec().members(NAMESERVER).stream()
         .map(server -> RoleObserver.registered(dialled(server), broker.group(), ROLE_TIMEOUT))
         .allMatch(
             byId ->
@@ -523,7 +522,7 @@ public final class ServingCluster implements RunningCluster {
   /** Returns the leader that most NameServers name; empty if there is none or a tie. */
   Optional<String> namedLeader(String group) {
     Map<String, Integer> votes = new HashMap<>();
-    for (PlannedNode server : spec().members(NodeKind.NAMESERVER)) {
+    for (PlannedNode server : spec().members(NAMESERVER)) {
       namedLeader(server, group).ifPresent(named -> votes.merge(named, 1, Integer::sum));
     }
     int max = votes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
@@ -571,7 +570,7 @@ public final class ServingCluster implements RunningCluster {
   public void awaitRoutes(Duration timeout) throws InterruptedException {
     Polling.until(
         timeout,
-        () -> spec().members(NodeKind.NAMESERVER).stream().allMatch(this::namesEveryLeader));
+        () -> spec().members(NAMESERVER).stream().allMatch(this::namesEveryLeader));
   }
 
   private boolean namesEveryLeader(PlannedNode server) {
