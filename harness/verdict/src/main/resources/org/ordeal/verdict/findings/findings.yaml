@@ -457,7 +457,7 @@
     text: No remedy is known. Keep the default timer store.
   analysis:
     effect: The broker never delivers the timers that come due while it refuses writes. The remedy of `dropped-timers` does not help.
-    cause: "`TimerMessageRocksDBStore` gives up after three retries, and does not read timerEnableRetryUntilSuccess (line 572 in 5.5.1). Its checkpoint then passes the timer."
+    cause: "`TimerMessageRocksDBStore` gives up after three retries, and does not read timerEnableRetryUntilSuccess (line 572 in 5.5.1). Its checkpoint then passes the timer. A new timer that is due within a second gets one try and no log line (line 188), so Ordeal calls its loss new."
     seen: Under the fault refused-writes, one timer was dropped in 4 s.
     diagram: |
       Timers-xLog: deliver, refused four times
@@ -465,7 +465,7 @@
     chinese:
       title: 磁盘写满时，RocksDB 中的定时消息无论如何配置都会被丢弃
       effect: Broker 拒绝写入期间到期的定时消息永远不会投递。`dropped-timers` 的对策无效。
-      cause: "`TimerMessageRocksDBStore` 重试三次后就放弃，且不读取 timerEnableRetryUntilSuccess（5.5.1 第 572 行）。随后检查点越过该消息。"
+      cause: "`TimerMessageRocksDBStore` 重试三次后就放弃，且不读取 timerEnableRetryUntilSuccess（5.5.1 第 572 行）。随后检查点越过该消息。一秒内到期的新定时消息只尝试一次，也不写日志（第 188 行），因此 Ordeal 会把这种丢失报告为新问题。"
       seen: 在故障 refused-writes 下，4 秒内丢弃了一条。
       remedy: 尚无已知对策。请保留默认的定时消息存储。
       needs: 使用 RocksDB 定时消息存储，且 Master 的磁盘使用率超过 90 %。
