@@ -558,7 +558,6 @@ public final class ServingCluster implements RunningCluster {
     return security.at(addresses.real(node, listen(node)));
   }
 
-  /** Returns a node's address for clients as a client node must be told. */
   private Port listen(PlannedNode member) {
     return system().ports(spec(), member).stream()
         .filter(port -> port.name().equals("listen"))
@@ -569,8 +568,7 @@ public final class ServingCluster implements RunningCluster {
   @Override
   public void awaitRoutes(Duration timeout) throws InterruptedException {
     Polling.until(
-        timeout,
-        () -> spec().members(NAMESERVER).stream().allMatch(this::namesEveryLeader));
+        timeout, () -> spec().members(NAMESERVER).stream().allMatch(this::namesEveryLeader));
   }
 
   private boolean namesEveryLeader(PlannedNode server) {
