@@ -225,10 +225,17 @@ public final class FailingImages {
     }
   }
 
-  /** Adds a group, or merges it into that of the same anomaly, defect and cause. */
+  /**
+   * Adds a group, or merges it into that of the same anomaly, defect and cause. The cause of a
+   * large image is not known yet, so its group takes no shrunk group in, and replaces none.
+   */
   private synchronized void add(ImageGroup group) {
+    if (group.standing == Confirmation.CONFIRMED) {
+      dropExplainedBy(group);
+    }
     for (ImageGroup same : groups) {
       if (same.anomaly().resembles(group.anomaly())
+          && same.awaitsShrinking == group.awaitsShrinking
           && Objects.equals(same.defect(), group.defect())
           && (group.anomaly().waived() || same.cause().equals(group.cause()))) {
         same.images += group.images - 1;
@@ -236,9 +243,7 @@ public final class FailingImages {
         if (group.standing == Confirmation.CONFIRMED && same.standing != Confirmation.CONFIRMED) {
           same.smallest = group.smallest;
           same.standing = Confirmation.CONFIRMED;
-          same.awaitsShrinking = group.awaitsShrinking;
           same.untried.clear();
-          dropExplainedBy(same);
         }
         return;
       }

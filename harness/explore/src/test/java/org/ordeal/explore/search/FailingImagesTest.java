@@ -287,6 +287,33 @@ class FailingImagesTest {
     assertThat(groups(failures)).singleElement().matches(FailureGroup::shrunk);
   }
 
+  /** The process has met the known defect, and has had no time to shrink its image. */
+  @ParameterizedTest
+  @CsvSource({"27, 1", "26, 0"})
+  void shouldTestAnImageForAnotherCauseWhileALargeImageWaits(int write, int news) throws Exception {
+    Recoverer broker = losesIf(lost -> lost.contains(19) || lost.contains(27));
+    FailingImages failures = new FailingImages(broker, DEFECTS, () -> true, _ -> {});
+    failures.shown(FakeImage.losing(18, 19), ImageResult.failure(AnomalyKind.LOST, ""));
+    Recoverer helper = showing("LOST", "UNEXPECTED", 27);
+    Image image = FakeImage.losing(19, write);
+    failures.proposed(helper, image, helper.recover(image, image.moment()));
+
+    assertThat(failures.groups()).filteredOn(kept -> kept.group().known() == null).hasSize(news);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"19, 1", "12, 2"})
+  void shouldDropALargeImageOnceAnotherOneIsShrunkToItsCause(int write, int groups)
+      throws Exception {
+    Recoverer broker = losesIf(lost -> lost.contains(19) || lost.contains(12));
+    FailingImages failures = new FailingImages(broker, DEFECTS, () -> true, _ -> {});
+    failures.shown(FakeImage.losing(3, 19), ImageResult.failure(AnomalyKind.LOST, ""));
+    failures.shown(FakeImage.losing(write, 27), ImageResult.failure(AnomalyKind.LOST, ""));
+    failures.work(null, true);
+
+    assertThat(failures.groups()).hasSize(groups);
+  }
+
   /** Unshrunk, the image of a known defect would look new when the time is over. */
   @ParameterizedTest
   @CsvSource({"LOST, 1", "VANISHED, 2"})
