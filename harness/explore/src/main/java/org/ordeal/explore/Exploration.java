@@ -4,6 +4,7 @@ import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
 import static org.ordeal.history.InconclusiveReason.Kind.TOO_SHORT;
+import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
 
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -279,7 +280,7 @@ public final class Exploration {
       if (fast && traits.lineage() == Lineage.REFERENCE) {
         search.useHelperAsBroker();
       }
-      search.run(fast ? helper : null, lanes);
+      search.run(fast ? helper : null, lanes).ifPresent(why -> ruleOutPass(UNDECIDED_CHECK, why));
       String left =
           "There was no time for %d targeted images. Give more --time."
               .formatted(search.targetsLeft());

@@ -161,8 +161,9 @@ public final class Search {
    *
    * @param helper the fast way; null if there is none
    * @param lanes the number of images that the helper takes at a time
+   * @return the reason why an image could not be judged, which ends the search; empty if all were
    */
-  public void run(@Nullable Recoverer helper, int lanes) throws IOException, InterruptedException {
+  public Optional<String> run(@Nullable Recoverer helper, int lanes) throws InterruptedException {
     List<BrokerCall> works = new ArrayList<>();
     works.add(() -> byProcess(helper));
     for (int lane = 0; helper != null && lane < lanes; lane++) {
@@ -193,11 +194,11 @@ public final class Search {
       done.await();
       progress.end();
     }
-    switch (thrown.get()) {
-      case null -> {}
-      case IOException machine -> throw machine;
+    return switch (thrown.get()) {
+      case null -> Optional.empty();
+      case IOException unread -> Optional.of("An image was not judged: " + unread.getMessage());
       case Throwable defect -> throw new IllegalStateException("The search has failed.", defect);
-    }
+    };
   }
 
   private void guard(BrokerCall work, CountDownLatch done) {

@@ -102,7 +102,7 @@ class SearchTest {
   }
 
   @Test
-  void shouldKeepTheFailureOfARecordedRecovery() {
+  void shouldKeepTheFailureOfARecordedRecovery() throws InterruptedException {
     AtomicBoolean recorded = new AtomicBoolean();
     Search search =
         search(
@@ -117,12 +117,12 @@ class SearchTest {
               return new RecordedStart(ImageResult.failure(AnomalyKind.LOST, ""), null);
             });
 
-    assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");
+    assertThat(search.run(null, 0)).contains("An image was not judged: ends the search");
     assertThat(search.groups()).singleElement().matches(kept -> kept.group().fails());
   }
 
   @Test
-  void shouldCallAnAimReachedOnlyAfterItsRecovery() {
+  void shouldCallAnAimReachedOnlyAfterItsRecovery() throws InterruptedException {
     Search search =
         search(
             (_, _) -> SOUND,
@@ -130,7 +130,7 @@ class SearchTest {
               throw new IOException("ends the search");
             });
 
-    assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");
+    assertThat(search.run(null, 0)).contains("An image was not judged: ends the search");
     assertThat(search.effort().aims())
         .containsEntry("commit-log: older", AimStatus.REACHED)
         .containsEntry("commit-log: empty", AimStatus.NOT_TRIED)
@@ -150,7 +150,7 @@ class SearchTest {
   }
 
   @Test
-  void shouldBlameOnlyABrokerThatAlsoHangsWithTheMachineToItself() {
+  void shouldBlameOnlyABrokerThatAlsoHangsWithTheMachineToItself() throws InterruptedException {
     ImageResult hangs = ImageResult.failure(AnomalyKind.HANGS, "");
     for (ImageResult alone : List.of(SOUND, hangs)) {
       var outcomes = List.of(hangs, alone).iterator();
@@ -161,7 +161,7 @@ class SearchTest {
                 throw new IOException("ends the search");
               });
 
-      assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");
+      assertThat(search.run(null, 0)).contains("An image was not judged: ends the search");
       assertThat(search.groups()).hasSameSizeAs(alone.anomalies());
     }
   }
