@@ -19,6 +19,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.store.StoreReport.StoreDamage;
+import org.ordeal.runner.store.StoreReport.StoredAt;
 
 /** The {@link StoreCheck} of brokers that the harness has stopped, as a result for the judge. */
 public final class StoreVerdict {
@@ -30,8 +31,9 @@ public final class StoreVerdict {
 
   /**
    * Returns one anomaly for each cause in each queue or file, and all reports as details. The first
-   * anomaly of a cause also counts the messages that the cause has hidden or moved. Offsets and
-   * topics are judged by the history: only it tells what a load has committed or deleted.
+   * anomaly of a cause also has the messages that the cause has hidden or moved, in its count and
+   * its position. Offsets and topics are judged by the history: only it tells what a load has
+   * committed or deleted.
    *
    * @param groups the stores of each group, each within the directory of its node
    */
@@ -62,7 +64,8 @@ public final class StoreVerdict {
                   .formatted(report.store(), one.kind().meaning, one.describe());
           var details = AnomalyDetails.NONE.node(report.store()).with("damage", one.cause());
           if (!one.messages().isEmpty()) {
-            long position = one.messages().getFirst().position();
+            var listed = place.stream().flatMap(each -> each.messages().stream());
+            long position = listed.mapToLong(StoredAt::position).min().orElseThrow();
             long messages = place.stream().mapToLong(StoreDamage::count).sum();
             details = details.with("messages", messages).with("logPosition", position);
           }

@@ -252,6 +252,18 @@ class StoreCheckTest {
         .containsExactly(9L);
   }
 
+  /** A known defect explains damage only from a certain position on. */
+  @Test
+  void shouldPlaceAWrongEntryAtTheFirstMessageThatItHides() throws IOException {
+    WrittenStore store =
+        sound("n0", true).send(1, true).send(1, false).send(1, true).send(1, false).checkpoint();
+    store.entry(0, 31, 0, ByteBuffer.allocate(8).putLong(store.positions.get(63)).array());
+
+    assertThat(StoreVerdict.of(List.of(List.of(store.root))).found())
+        .extracting(one -> one.details().logPosition())
+        .containsExactly(store.positions.get(61));
+  }
+
   @Test
   void shouldNameQueuesThatWereCutAndOffsetsThatWereGivenOutAgain() throws IOException {
     WrittenStore store = sound("n0", true).send(4, false).checkpoint();
