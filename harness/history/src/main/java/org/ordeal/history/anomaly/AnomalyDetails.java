@@ -205,9 +205,13 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     return Labeled.find(DamageKind.values(), text("damage")).orElse(null);
   }
 
-  /** Returns the number of damaged messages in a queue of a store; 1 for any other anomaly. */
+  /**
+   * Returns the number of messages that damage to a queue of a store keeps from consumers; 1 for
+   * any other anomaly. Moved messages are served, and one missing entry moves all later ones.
+   */
   public long occurrences() {
-    return Objects.requireNonNullElse(number("messages"), 1L);
+    Long messages = number("messages");
+    return messages == null || damage() == DamageKind.MOVED_MESSAGE ? 1 : messages;
   }
 
   /** Returns the position in the commit log of the first damaged message of a queue. */

@@ -1127,13 +1127,21 @@
         match: [{store: hidden-message}, {store: moved-message}, {store: reused-offset}]
         trace: 'main - \[BUG]logic queue order maybe wrong.* Topic: (?<topic>\S+) QID: \d+ Diff: 20$'
         fault: {effects: [ends-process], hits: BROKER, lasts: true}
+      - anomalies: [never-delivered]
+        check: deliveries
+        beside: damaged-store
+        match: [{stage: retry, consumer: push}]
+        most: 2 # the skipped retry, and the one that gets a used offset
+        trace: 'main - \[BUG]logic queue order maybe wrong.* Topic: %RETRY%(?<group>\S+) QID: \d+ Diff: 20$'
+        fault: {effects: [ends-process], hits: FAIL_OVER, lasts: true}
+  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
     effect: The broker never serves that message, and serves the next ones one offset too early. If it becomes the master, it gives an offset out twice, and the other replicas drop that entry.
     cause: |-
       In controller mode, a broker builds its queues only up to the confirmed position, which a slave learns late. After a clean stop, `CommitLog.recoverNormally` dispatches the messages that begin after the end of the last dispatched message (line 379 in 5.5.1). It compares with `>`, so it skips the message that begins exactly there. `ReputMessageService` offers that message again, but `ConsumeQueue` ignores it if the queue already has a later one (line 839).
-    seen: Seen in 1 of 2 clean restarts under load, on both slaves, in the queue of half messages. Only the check of stores showed it.
+    seen: Seen in 1 of 2 clean restarts under load, on both slaves, in the queue of half messages. Only the check of stores showed it. In a later run, it hit a slave's queue of retries. That slave became the master, and two retries never came, the skipped one and the one with the used offset.
     diagram: |
       Note over Log: 62 and 63 unconfirmed, clean restart
       Log->>Queue: 63, stored as 62
@@ -1143,7 +1151,7 @@
       effect: 该 Broker 永远不会提供这条消息，其后消息的位点都提前一位。若它成为 Master，会重复分配一个位点，其他副本则丢弃该条目。
       cause: |-
         Controller 模式下，Broker 只把队列构建到已确认的位置，而 Slave 较晚才得知该位置。正常停止后，`CommitLog.recoverNormally` 分发起点位于最后一条已分发消息末尾之后的消息（5.5.1 第 379 行）。它用 `>` 比较，因此跳过恰好从该处开始的消息。`ReputMessageService` 会再次分发这条消息，但若队列中已有更晚的消息，`ConsumeQueue` 会忽略它（第 839 行）。
-      seen: 有负载的 2 次正常重启中出现 1 次，发生在两个 Slave 的半消息队列中。只有存储检查发现了它。
+      seen: 有负载的 2 次正常重启中出现 1 次，发生在两个 Slave 的半消息队列中。只有存储检查发现了它。在之后的一次运行中，它发生在一个 Slave 的重试队列中。该 Slave 成为 Master 后，两条重试消息再未投递：被跳过的那条，以及得到已用位点的那条。
       remedy: 尚无已知对策。
       needs: Broker 正常停止时仍有未确认的消息，且第一条与其后某条属于同一队列。
       upstream: 我们尚未查找相关报告。

@@ -74,6 +74,27 @@ class DamagedStoreTest {
         .doesNotContain("skipped-entry", "reused-epoch");
   }
 
+  /** In the real run, n1 has skipped one retry of ordeal-sql-filters, and became the master. */
+  @ParameterizedTest
+  @CsvSource({"RETRY%ordeal-sql-filters QID, RETRY%ordeal-push QID", "Diff: 20, Diff: 40"})
+  void shouldCallMissingRetriesNewWithoutOneSkippedEntryOfTheirGroup(String logged, String other)
+      throws IOException {
+    RunDirectory run = new RunDirectory(directory);
+    FileTree.copy(Path.of("src/test/signatures/skipped-retries"), directory);
+    Path evidence = run.file("evidence.json");
+    Files.writeString(evidence, Files.readString(evidence).replace(logged, other));
+
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).failures())
+        .filteredOn(one -> one.anomalies().containsKey(AnomalyKind.NEVER_DELIVERED))
+        .anyMatch(Failure::isNew);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HIDDEN_MESSAGE, 11", "REUSED_OFFSET, 11", "MOVED_MESSAGE, 1"})
+  void shouldCountTheMessagesThatAQueueDoesNotServe(DamageKind kind, long counted) {
+    assertThat(queue(kind, 11, 0).occurrences()).isEqualTo(counted);
+  }
+
   @Test
   void shouldCallBrokenEpochsNewIfNoControllerWasKilled() throws IOException {
     assertThat(labels(damaged("findings/separated-master", DamageKind.BROKEN_EPOCHS)))
