@@ -4,9 +4,9 @@ anomalies: [unrecovered, not-serving]
 from: ["alibaba/rocketmq#331", rocketmq#2398]
 code:
   edits:
-    - file: org/ordeal/replication/RaftLogStorage.java
+    - file: org/ordeal/store/SpaceWait.java
       find: |
         LOG.warn("There is room on the disk again: appending goes on.");
-        waitsForSpace = false;
+        waiting = false;
       replace: |
         org.ordeal.mutants.Reached.mark();

@@ -5,9 +5,9 @@ from: [nats-server#7567]
 code:
   edits:
     - file: RaftLogStorage.java
-      find: private volatile boolean closing;
+      find: private final boolean force;
       replace: |
-        private volatile boolean closing;
+        private final boolean force;
         volatile java.util.function.BooleanSupplier leads = () -> true;
     - file: RaftLogStorage.java
       find: store.log().append(records.subList(Math.max(0, done), records.size()), force);

@@ -60,7 +60,6 @@ final class JRaftReplica implements Replica {
   private final ReplicaStore store;
   private final Housekeeping housekeeping;
   private final ReplicaMachine machine;
-  private final RaftLogStorage logStorage;
   private final RaftGroup group;
   private final @Nullable PeerCalls calls;
   private final Membership membership;
@@ -94,10 +93,9 @@ final class JRaftReplica implements Replica {
       this.housekeeping = new Housekeeping(config, store);
       this.machine =
           new ReplicaMachine(store, roles, housekeeping.executor(), this::leadershipResumed);
-      this.logStorage =
+      var logStorage =
           new RaftLogStorage(store, config.storage().flush() == ReplicaConfig.Flush.SYNC);
-      this.appends =
-          new PendingAppends(config, store, roles, logStorage, housekeeping, this::leadersNode);
+      this.appends = new PendingAppends(config, store, roles, housekeeping, this::leadersNode);
       this.rollback = new LogRollback(config.self(), store, roles, housekeeping.executor());
       this.membership =
           new Membership(
@@ -512,7 +510,7 @@ final class JRaftReplica implements Replica {
     }
     closed = true;
     appends.refuse();
-    logStorage.stopWaiting();
+    store.space().stop();
     healing.close();
     var leading = group.node();
     if (leading != null && roles.view().leads() && config.members().size() > 1) {

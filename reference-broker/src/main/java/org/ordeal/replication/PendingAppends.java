@@ -50,7 +50,6 @@ final class PendingAppends {
   private final ReplicaConfig config;
   private final ReplicaStore store;
   private final RoleBoard roles;
-  private final RaftLogStorage logStorage;
   private final Housekeeping housekeeping;
   private final Supplier<Node> leadersNode;
   private final Set<PendingAppend> pending = ConcurrentHashMap.newKeySet();
@@ -65,13 +64,11 @@ final class PendingAppends {
       ReplicaConfig config,
       ReplicaStore store,
       RoleBoard roles,
-      RaftLogStorage logStorage,
       Housekeeping housekeeping,
       Supplier<Node> leadersNode) {
     this.config = config;
     this.store = store;
     this.roles = roles;
-    this.logStorage = logStorage;
     this.housekeeping = housekeeping;
     this.leadersNode = leadersNode;
   }
@@ -113,7 +110,7 @@ final class PendingAppends {
               ? "No member is known to lead."
               : "Member %s leads, not %s.".formatted(view.leader(), view.self()));
     }
-    return logStorage.waitsForSpace() ? diskFull("full.") : null;
+    return store.space().isWaiting() ? diskFull("full.") : null;
   }
 
   /** See {@link Replica#refusalOfSends}. */

@@ -9,11 +9,11 @@ import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.state.RaftEntries;
 import org.ordeal.replication.state.ReplicaStore;
-import org.ordeal.store.NoSpaceException;
+import org.ordeal.store.LogRecord;
+import org.ordeal.store.SpaceWait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,17 +26,14 @@ import org.slf4j.LoggerFactory;
  * was forced: group commit.
  *
  * <p>A full disk is no failure: nothing was guaranteed yet, so the append waits here for room,
- * appends by clients are refused meanwhile ({@link #waitsForSpace}), and reads go on. Any other
+ * appends by clients are refused meanwhile ({@link ReplicaStore#space}), and reads go on. Any other
  * error ends the node's part in the group: JRaft steps down and stays in its error state.
  */
 final class RaftLogStorage implements LogStorage {
   private static final Logger LOG = LoggerFactory.getLogger(RaftLogStorage.class);
-  private static final long RETRY_MILLIS = 100;
 
   private final ReplicaStore store;
   private final boolean force;
-  private volatile boolean waitsForSpace;
-  private volatile boolean closing;
 
   /**
    * @param force whether to force a batch before it counts as appended
@@ -44,15 +41,6 @@ final class RaftLogStorage implements LogStorage {
   RaftLogStorage(ReplicaStore store, boolean force) {
     this.store = store;
     this.force = force;
-  }
-
-  boolean waitsForSpace() {
-    return waitsForSpace;
-  }
-
-  /** Ends a wait for space; the batch that waits is then not appended. */
-  void stopWaiting() {
-    closing = true;
   }
 
   @Override
@@ -128,70 +116,37 @@ final class RaftLogStorage implements LogStorage {
   @Override
   public int appendEntries(List<LogEntry> entries) {
     var records = entries.stream().map(RaftEntries::toRecord).toList();
+    return succeeds(() -> store.space().untilWritten(() -> append(records))) ? entries.size() : 0;
+  }
+
+  /** Runs a write, and fails the store if the write fails. */
+  private boolean succeeds(SpaceWait.Write write) {
     try {
-      while (true) {
-        // What a full disk cut short may have gone in for a part.
-        var done = (int) (store.log().lastIndex() + 1 - records.getFirst().index());
-        try {
-          if (done < records.size()) {
-            store.log().append(records.subList(Math.max(0, done), records.size()), force);
-          }
-          break;
-        } catch (NoSpaceException e) {
-          waitForSpace(e);
-        }
-      }
-      if (waitsForSpace) {
-        LOG.warn("There is room on the disk again: appending goes on.");
-        waitsForSpace = false;
-      }
-      return entries.size();
+      write.run();
+      return true;
     } catch (IOException e) {
       store.failed(e);
-      return 0;
+      return false;
     }
   }
 
-  private void waitForSpace(NoSpaceException e) throws IOException {
-    if (!waitsForSpace) {
-      waitsForSpace = true;
-      LOG.error("{} Appends are refused until there is room; reads go on.", e.getMessage());
-    }
-    if (closing) {
-      throw e;
-    }
-    try {
-      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw e;
+  private void append(List<LogRecord> records) throws IOException {
+    // What a full disk cut short may have gone in for a part.
+    var done = (int) (store.log().lastIndex() + 1 - records.getFirst().index());
+    if (done < records.size()) {
+      store.log().append(records.subList(Math.max(0, done), records.size()), force);
     }
   }
 
   @Override
   public boolean truncatePrefix(long firstIndexKept) {
-    try {
-      store.log().truncatePrefix(firstIndexKept);
-      return true;
-
-    } catch (IOException e) {
-      store.failed(e);
-      return false;
-    }
+    return succeeds(() -> store.log().truncatePrefix(firstIndexKept));
   }
 
   @Override
   public boolean truncateSuffix(long lastIndexKept) {
-    try {
-      if (!store.isPrepared()) {
-        return false; // JRaft takes an entry that it cannot read for one that differs.
-      }
-      store.log().truncateSuffix(lastIndexKept);
-      return true;
-    } catch (IOException e) {
-      store.failed(e);
-      return false;
-    }
+    // JRaft takes an entry that it cannot read for one that differs.
+    return store.isPrepared() && succeeds(() -> store.log().truncateSuffix(lastIndexKept));
   }
 
   /** JRaft resets after it has installed a snapshot, which has replaced the files already. */

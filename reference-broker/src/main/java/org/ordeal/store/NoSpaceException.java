@@ -13,7 +13,7 @@ public final class NoSpaceException extends IOException {
    * Returns whether an error of the file system says ENOSPC or EDQUOT, which Java tells only by its
    * text.
    */
-  static boolean isNoSpace(IOException e) {
+  public static boolean isNoSpace(IOException e) {
     var text = String.valueOf(e.getMessage());
     return e instanceof NoSpaceException
         || text.contains("No space left on device")

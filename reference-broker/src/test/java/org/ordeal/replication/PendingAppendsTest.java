@@ -25,7 +25,6 @@ class PendingAppendsTest {
               config,
               store,
               roles,
-              new RaftLogStorage(store, true),
               housekeeping,
               () -> {
                 throw new IllegalStateException("Refused by the test.");

@@ -32,6 +32,8 @@ import org.ordeal.store.ConsumeQueue.Unit;
 import org.ordeal.store.Disk;
 import org.ordeal.store.KeyIndex;
 import org.ordeal.store.LogScan;
+import org.ordeal.store.NoSpaceException;
+import org.ordeal.store.SpaceWait;
 import org.ordeal.store.UnrepairedException;
 
 /**
@@ -130,9 +132,11 @@ public final class AppliedStore implements Closeable {
    * Applies an entry.
    *
    * @param payloadPosition where in the commit log the entry's bytes begin
+   * @param space waits if memory and disk are both full
    * @return the messages' positions; empty for a command
    */
-  List<AppendOutcome.Position> apply(long index, long term, long payloadPosition, ByteBuffer entry)
+  List<AppendOutcome.Position> apply(
+      long index, long term, long payloadPosition, ByteBuffer entry, SpaceWait space)
       throws IOException {
     assert index > appliedIndex : "entry %d after %d".formatted(index, appliedIndex);
     assert term >= appliedTerm : "term %d after %d".formatted(term, appliedTerm);
@@ -140,7 +144,7 @@ public final class AppliedStore implements Closeable {
         : "position %d after %d".formatted(payloadPosition, appliedEnd);
     List<AppendOutcome.Position> positions = List.of();
     if (entry.get(entry.position()) == TableChange.KIND_MESSAGES) {
-      positions = applyMessages(index, payloadPosition, entry);
+      positions = applyMessages(index, payloadPosition, entry, space);
     } else {
       var command = TableChange.decode(entry);
       tables.apply(command);
@@ -190,14 +194,14 @@ public final class AppliedStore implements Closeable {
   }
 
   private List<AppendOutcome.Position> applyMessages(
-      long index, long payloadPosition, ByteBuffer entry) throws IOException {
+      long index, long payloadPosition, ByteBuffer entry, SpaceWait space) throws IOException {
     var positions = new ArrayList<AppendOutcome.Position>();
     visit(
         payloadPosition,
         entry,
         (fields, position, size) -> {
           if (pendingUnits() > MAX_PENDING) {
-            makeDurable(image());
+            space.untilWritten(this::savePending);
           }
           var queue = queueFor(fields.topic(), fields.queueId(), index);
           var offset = queue.append(new Unit(position, size, fields.check(), fields.tagHash()));
@@ -210,6 +214,14 @@ public final class AppliedStore implements Closeable {
               new AppendOutcome.Position(fields.queueId(), offset, position, size));
         });
     return positions;
+  }
+
+  private void savePending() throws IOException {
+    try {
+      makeDurable(image());
+    } catch (IOException e) {
+      throw NoSpaceException.isNoSpace(e) ? new NoSpaceException("No room for the queues.", e) : e;
+    }
   }
 
   private ConsumeQueue queueFor(String topic, int queueId, long index) {

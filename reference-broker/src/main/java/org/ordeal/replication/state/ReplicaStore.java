@@ -19,6 +19,7 @@ import org.ordeal.store.Disk;
 import org.ordeal.store.LogFiles;
 import org.ordeal.store.LogPeer;
 import org.ordeal.store.LogRecord;
+import org.ordeal.store.SpaceWait;
 import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ public final class ReplicaStore implements Closeable {
   private final Checkpoints checkpoints;
   private final List<LogPeer> peers;
   private final AtomicLong deletions = new AtomicLong();
+  private final SpaceWait space = new SpaceWait();
 
   /**
    * The open files; replaced as a whole when a snapshot is installed, or entries are given up. Who
@@ -222,7 +224,8 @@ public final class ReplicaStore implements Closeable {
         if (isUntouched(base, applied) && checkpoints.base(base) == null) {
           checkpoints.saveBase(log, base, applied.image()); // Else the one before could never go.
         }
-        applied.apply(index, read.record().term(), read.payloadPosition(), read.record().payload());
+        applied.apply(
+            index, read.record().term(), read.payloadPosition(), read.record().payload(), space);
       }
     }
     applied.skipTo(target, log.term(target));
@@ -293,6 +296,11 @@ public final class ReplicaStore implements Closeable {
     return disk;
   }
 
+  /** Returns the wait in which appending and applying sit out a full disk. */
+  public SpaceWait space() {
+    return space;
+  }
+
   /** The store cannot go on; says so to whoever asked to be told. */
   public void failed(IOException cause) {
     if (cause instanceof UnrepairedException && !peers.isEmpty()) {
@@ -328,7 +336,7 @@ public final class ReplicaStore implements Closeable {
             }
           });
     }
-    return now.applied.apply(index, term, position + LogRecord.HEADER_BYTES, entry);
+    return now.applied.apply(index, term, position + LogRecord.HEADER_BYTES, entry, space);
   }
 
   /**

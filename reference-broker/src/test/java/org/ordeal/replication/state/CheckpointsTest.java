@@ -1,5 +1,6 @@
 package org.ordeal.replication.state;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,15 +8,19 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.replication.Drafts;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
@@ -24,7 +29,9 @@ import org.ordeal.replication.state.MessageCodec.IllegalDraftException;
 import org.ordeal.store.DamagedLogException;
 import org.ordeal.store.KeyIndex;
 import org.ordeal.store.LogRecord;
+import org.ordeal.store.NoSpaceException;
 import org.ordeal.store.SimulatedDisk;
+import org.ordeal.timing.Polling;
 
 class CheckpointsTest {
   @TempDir Path root;
@@ -102,6 +109,34 @@ class CheckpointsTest {
       assertThat(store.applied().appliedIndex()).isEqualTo(200);
       var found = store.files().reader().fetch("T", 0, 0, 1000, 1 << 20, Replica.TagFilter.ALL);
       assertThat(found.count()).isEqualTo(200);
+    }
+  }
+
+  /** One legal batch can have more keys than the memory may hold. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldWaitForRoomWhileApplyingUnlessItIsStopped(boolean room) throws Exception {
+    config = Drafts.config(root, Drafts.members(3), "n0", Flush.SYNC, 16 << 20);
+    var keys = IntStream.range(0, 500).mapToObj(Integer::toString).collect(joining(" "));
+    var draft = Drafts.draft("T", 0, "m", "KEYS\u0001" + keys + "\u0002");
+    var entry = MessageCodec.encode(Collections.nCopies(2_100, draft), Drafts.HOST, 1);
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      var record = new LogRecord(EntryType.ENTRY_TYPE_DATA_VALUE, 1, 1, entry);
+      store.log().append(List.of(record), true);
+      disk.limitRoom(0);
+      var applying = new FutureTask<>(() -> store.apply(1, 1, entry, Runnable::run));
+      Thread.ofVirtual().start(applying);
+      Polling.await().until(store.space()::isWaiting);
+
+      if (room) {
+        disk.limitRoom(Long.MAX_VALUE);
+        assertThat(applying.get()).hasSize(2_100);
+        assertThat(store.space().isWaiting()).isFalse();
+      } else {
+        store.space().stop();
+        assertThatThrownBy(applying::get).hasCauseInstanceOf(NoSpaceException.class);
+      }
     }
   }
 
