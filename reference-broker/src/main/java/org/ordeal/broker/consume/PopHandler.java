@@ -23,6 +23,7 @@ import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.TopicConfig;
 import org.ordeal.timing.Worker;
 
 /**
@@ -63,6 +64,11 @@ final class PopHandler {
     String retryTopic() {
       return PopReceipt.retryTopic(group, topic);
     }
+
+    /** Returns whether it takes from a queue of its topic or of its retry topic. */
+    boolean reads(String name, int queue) {
+      return name.equals(topic) ? queueId < 0 || queueId == queue : attemptId == null;
+    }
   }
 
   private final BrokerContext node;
@@ -73,7 +79,8 @@ final class PopHandler {
     this.timed = timed;
     this.node = node;
     this.held = new LongPolls<>(node.clock(), deadlines, this::serve);
-    node.replica().onArrival((topic, _, _) -> held.resume(topic, _ -> true));
+    node.replica()
+        .onArrival((topic, queue, _) -> held.resume(topic, pop -> pop.reads(topic, queue)));
     deadlines.repeat(SEARCH_PERIOD, () -> held.resumeAll(this::mayFind));
   }
 
@@ -155,10 +162,10 @@ final class PopHandler {
                 });
   }
 
-  /** Frees a queue for other requests, and resumes the pops that may now find something. */
+  /** Frees a queue for other requests, and resumes the pops that may now find something there. */
   void unlock(GroupQueue queue) {
     node.offsetLocks().unlock(queue);
-    held.resume(queue.topic(), this::mayFind);
+    held.resume(queue.topic(), pop -> pop.group().equals(queue.group()) && mayFind(pop, queue));
   }
 
   private void serve(Pop pop) {
@@ -190,14 +197,17 @@ final class PopHandler {
           if (!isBlocked(pop, queue)) {
             take(pop, queue, taken);
           }
+          if (taken.queues.size() > taken.offsets.size()) {
+            unlock(taken.queues.removeLast()); // Only a new offset needs the lock until its commit.
+          }
         }
       }
+      pop.exchange().reserve((long) taken.queues.size() * TopicConfig.QUEUE_BYTES);
     } catch (BadRequestException | RuntimeException e) {
       taken.queues.forEach(node.offsetLocks()::unlock);
       throw e;
     }
     if (taken.offsets.isEmpty()) {
-      taken.queues.forEach(this::unlock);
       nothing(pop);
       return null;
     }
@@ -228,7 +238,7 @@ final class PopHandler {
     int first = ThreadLocalRandom.current().nextInt(100);
     for (int i = 0; i < count; i++) {
       int queueId = (first + i) % count;
-      if (pop.queueId() < 0 || pop.queueId() == queueId) {
+      if (pop.reads(pop.topic(), queueId)) {
         queues.add(new GroupQueue(pop.group(), pop.topic(), queueId));
       }
     }
@@ -391,12 +401,14 @@ final class PopHandler {
   }
 
   private boolean mayFind(Pop pop) {
+    return queues(pop).stream().anyMatch(queue -> mayFind(pop, queue));
+  }
+
+  private boolean mayFind(Pop pop, GroupQueue queue) {
     return pop.maxMessages() > 0
-        && queues(pop).stream()
-            .anyMatch(
-                queue ->
-                    !node.offsetLocks().isLocked(queue)
-                        && backlog(pop, queue) > 0
-                        && !isBlocked(pop, queue));
+        && pop.reads(queue.topic(), queue.queueId())
+        && backlog(pop, queue) > 0
+        && !node.offsetLocks().isLocked(queue)
+        && !isBlocked(pop, queue);
   }
 }
