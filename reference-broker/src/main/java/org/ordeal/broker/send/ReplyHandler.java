@@ -1,20 +1,24 @@
 package org.ordeal.broker.send;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.node.BrokerContext;
-import org.ordeal.broker.node.Topics;
+import org.ordeal.broker.send.SendHandler.Header;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
-import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.AppendOutcome.Cause;
 import org.ordeal.replication.api.MessageDraft;
 
 /**
@@ -43,7 +47,7 @@ record ReplyHandler(BrokerContext node) {
   void reply(Exchange exchange) throws BadRequestException {
     node.requireLeader();
     var request = exchange.request();
-    boolean brief = request.code() == RequestCode.SEND_REPLY_MESSAGE_V2;
+    boolean brief = Header.isBrief(request);
     var properties =
         MessageProperties.decode(exchange.fields().text(brief ? "i" : "properties", ""));
     var header = new TreeMap<String, String>();
@@ -60,8 +64,8 @@ record ReplyHandler(BrokerContext node) {
     header.put("bornHost", exchange.peer().addressText());
     header.put("storeHost", node.settings().address());
     header.put("storeTimestamp", Long.toString(node.clock().millis()));
-    ensureTopic(header.getOrDefault("topic", ""), header);
-    var draft = draft(exchange, new Fields(header));
+    node.topics().checkSendable(header.getOrDefault("topic", ""));
+    var draft = draft(exchange, MessageProperties.encode(properties));
     var id = properties.get(REPLY_TO);
     if (id == null) {
       store(exchange, draft, "reply message properties[" + REPLY_TO + "] is null");
@@ -90,60 +94,47 @@ record ReplyHandler(BrokerContext node) {
                             : "push reply message to " + id + "fail."));
   }
 
-  private void ensureTopic(String name, Map<String, String> header) throws BadRequestException {
-    node.topics().checkSendable(name);
-    if (node.topics().find(name) == null) {
-      var fields = new Fields(header);
-      var topic =
-          node.topics()
-              .forMessage(
-                  name,
-                  fields.text("defaultTopic", Topics.AUTO_CREATE_KEY),
-                  fields.number("defaultTopicQueueNums", 1));
+  private MessageDraft draft(Exchange exchange, String properties) throws BadRequestException {
+    var header = Header.read(exchange);
+    var topic = node.topics().find(header.topic());
+    if (topic == null) {
+      topic =
+          node.topics().forMessage(header.topic(), header.defaultTopic(), header.defaultQueues());
       var _ = node.topics().ensure(topic); // The log keeps the order: the topic comes first.
     }
-  }
-
-  private static MessageDraft draft(Exchange exchange, Fields header) throws BadRequestException {
-    var body = exchange.request().body();
-    return new MessageDraft(
-        header.required("topic"),
-        Math.max(0, header.number("queueId")),
-        header.number("flag"),
-        header.number("sysFlag"),
-        header.large("bornTimestamp"),
-        exchange.peer().address(),
-        header.number("reconsumeTimes", 0),
-        0,
-        body == null ? new byte[0] : body,
-        header.text("properties", ""));
+    var body = Objects.requireNonNullElse(exchange.request().body(), new byte[0]);
+    int queueId = header.queueIn(topic);
+    return header.draft(header.topic(), queueId, header.flag(), header.sysFlag(), body, properties);
   }
 
   /**
-   * Stores the reply, as Apache's broker does, and answers whether the producer has got it.
+   * Stores the reply, and answers whether the producer has got it. As with Apache's broker, a reply
+   * above {@code maxMessageSize} is only passed on: no client could pull it, or anything behind it.
    *
    * @param failure why the producer has not got it, or null
    */
   private void store(Exchange exchange, MessageDraft draft, @Nullable String failure) {
     int code = failure == null ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR;
+    CompletableFuture<AppendOutcome> appended =
+        draft.body().length <= node.settings().maxMessageBytes()
+            ? node.appendSent(List.of(draft))
+            : completedFuture(new AppendOutcome.NotStored(Cause.ILLEGAL, "It is too large."));
     var _ =
-        node.appendSent(List.of(draft))
-            .thenAccept(
-                outcome -> {
-                  var stored =
-                      outcome instanceof AppendOutcome.Appended(var positions, _)
-                          ? positions.getFirst()
-                          : null;
-                  exchange.reply(
-                      Command.answer(code, failure)
-                          .withFields(MessageProperties.REGION_AND_TRACE)
-                          .withField(
-                              "msgId",
-                              stored == null ? "0" : node.messageId(stored.commitLogOffset()))
-                          .withField("queueId", Integer.toString(draft.queueId()))
-                          .withField(
-                              "queueOffset",
-                              stored == null ? "0" : Long.toString(stored.queueOffset())));
-                });
+        appended.thenAccept(
+            outcome -> {
+              var stored =
+                  outcome instanceof AppendOutcome.Appended(var positions, _)
+                      ? positions.getFirst()
+                      : null;
+              exchange.reply(
+                  Command.answer(code, failure)
+                      .withFields(MessageProperties.REGION_AND_TRACE)
+                      .withField(
+                          "msgId", stored == null ? "0" : node.messageId(stored.commitLogOffset()))
+                      .withField("queueId", Integer.toString(draft.queueId()))
+                      .withField(
+                          "queueOffset",
+                          stored == null ? "0" : Long.toString(stored.queueOffset())));
+            });
   }
 }

@@ -49,6 +49,7 @@ record SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
             return AppendResponses.refused(
                 ResponseCode.SYSTEM_ERROR, "look message by offset failed, " + offset);
           }
+          exchange.reserve(2L * bytes.length); // It waits here while its topic is created.
           var message = StoredMessage.decode(bytes);
           node.counters().givenBack(message.topic(), group);
           boolean dead = message.reconsumeTimes() >= limit || level < 0;

@@ -1,5 +1,6 @@
 package org.ordeal.broker.send;
 
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +20,6 @@ import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
-import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
@@ -33,23 +33,25 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
   private static final int TRANSACTION_BITS = 12;
   private static final int DRAFT_BYTES = 256;
 
-  /** The header of a send, whichever of its two spellings came. */
-  private record Header(
+  /** The header of a send or a reply, whichever of its two spellings came. */
+  record Header(
       String topic,
       String defaultTopic,
       int defaultQueues,
       int queueId,
       int sysFlag,
       long bornTimestamp,
+      InetSocketAddress bornHost,
       int flag,
       String properties,
       int reconsumeTimes,
       int maxReconsumeTimes,
       boolean batch) {
 
-    static Header read(Command request) throws BadRequestException {
-      var fields = Fields.of(request);
-      boolean brief = request.code() != RequestCode.SEND_MESSAGE;
+    static Header read(Exchange exchange) throws BadRequestException {
+      var request = exchange.request();
+      var fields = exchange.fields();
+      boolean brief = isBrief(request);
       return new Header(
           fields.required(brief ? "b" : "topic"),
           fields.text(brief ? "c" : "defaultTopic", Topics.AUTO_CREATE_KEY),
@@ -57,18 +59,44 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
           fields.number(brief ? "e" : "queueId"),
           fields.number(brief ? "f" : "sysFlag"),
           fields.large(brief ? "g" : "bornTimestamp"),
+          exchange.peer().address(),
           fields.number(brief ? "h" : "flag"),
           fields.text(brief ? "i" : "properties", ""),
           fields.number(brief ? "j" : "reconsumeTimes", 0),
           fields.number(brief ? "l" : "maxReconsumeTimes", -1),
           fields.flag(brief ? "m" : "batch") || request.code() == RequestCode.SEND_BATCH_MESSAGE);
     }
+
+    static boolean isBrief(Command request) {
+      return request.code() != RequestCode.SEND_MESSAGE
+          && request.code() != RequestCode.SEND_REPLY_MESSAGE;
+    }
+
+    /** Returns a message of this sender. */
+    MessageDraft draft(String to, int queue, int ownFlag, int flags, byte[] body, String text) {
+      return new MessageDraft(
+          to, queue, ownFlag, flags, bornTimestamp, bornHost, reconsumeTimes, 0, body, text);
+    }
+
+    /** Returns the queue that the sender has named, or else a random queue of the topic. */
+    int queueIn(TopicConfig config) throws BadRequestException {
+      if (queueId >= Math.max(config.writeQueueNums(), config.readQueueNums())) {
+        throw new BadRequestException(
+            ResponseCode.INVALID_PARAMETER,
+            "request queueId[%d] is illegal, topic %s has %d queues to write"
+                .formatted(queueId, topic, config.writeQueueNums()));
+      }
+      if (queueId < 0 && config.writeQueueNums() <= 0) {
+        throw new BadRequestException("The topic " + topic + " has no queue to write.");
+      }
+      return queueId >= 0 ? queueId : ThreadLocalRandom.current().nextInt(config.writeQueueNums());
+    }
   }
 
   /** Takes the messages of a request. Refusals prove that nothing was stored. */
   void send(Exchange exchange) {
     try {
-      var header = Header.read(exchange.request());
+      var header = Header.read(exchange);
       if (!node.leads()) {
         refuse(exchange, node.notLeader());
         return;
@@ -127,38 +155,21 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
 
   private void append(Exchange exchange, Header header, TopicConfig topic)
       throws BadRequestException {
-    if (header.queueId() >= Math.max(topic.writeQueueNums(), topic.readQueueNums())) {
-      throw new BadRequestException(
-          ResponseCode.INVALID_PARAMETER,
-          "request queueId[%d] is illegal, topic %s has %d queues to write"
-              .formatted(header.queueId(), header.topic(), topic.writeQueueNums()));
-    }
-    if (header.queueId() < 0 && topic.writeQueueNums() <= 0) {
-      throw new BadRequestException("The topic " + header.topic() + " has no queue to write.");
-    }
+    int queueId = header.queueIn(topic);
     var request = exchange.request();
     var body = request.body() == null ? new byte[0] : request.body();
-    int queueId =
-        header.queueId() >= 0
-            ? header.queueId()
-            : ThreadLocalRandom.current().nextInt(topic.writeQueueNums());
     var properties = MessageProperties.decode(header.properties());
     var drafts =
         header.batch()
             ? batch(exchange, header, topic, queueId, body)
-            : List.of(draft(exchange, header, topic, queueId, body, properties));
+            : List.of(draft(header, topic, queueId, body, properties));
     var _ =
         node.appendSent(drafts)
             .thenAccept(outcome -> answer(exchange, outcome, queueId, properties, body.length));
   }
 
   private MessageDraft draft(
-      Exchange exchange,
-      Header header,
-      TopicConfig topic,
-      int queueId,
-      byte[] body,
-      Map<String, String> properties)
+      Header header, TopicConfig topic, int queueId, byte[] body, Map<String, String> properties)
       throws BadRequestException {
     checkBody(body, header);
     stamp(properties);
@@ -212,17 +223,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
         targetQueue = diverted.queueId();
       }
     }
-    return new MessageDraft(
-        target,
-        targetQueue,
-        header.flag(),
-        sysFlag,
-        header.bornTimestamp(),
-        exchange.peer().address(),
-        header.reconsumeTimes(),
-        0,
-        body,
-        encode(properties));
+    return header.draft(target, targetQueue, header.flag(), sysFlag, body, encode(properties));
   }
 
   /** Refuses a half message whose commit would be refused: producers never see that answer. */
@@ -292,19 +293,9 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
     var drafts = new ArrayList<MessageDraft>(inner.size());
     exchange.reserve(body.length + (long) inner.size() * DRAFT_BYTES);
     for (var each : inner) {
-      var properties = MessageProperties.decode(each.properties());
-      drafts.add(
-          new MessageDraft(
-              topic.topicName(),
-              queueId,
-              each.flag(),
-              sysFlag(header, topic),
-              header.bornTimestamp(),
-              exchange.peer().address(),
-              header.reconsumeTimes(),
-              0,
-              each.body(),
-              encode(properties)));
+      var text = encode(MessageProperties.decode(each.properties()));
+      int sysFlag = sysFlag(header, topic);
+      drafts.add(header.draft(header.topic(), queueId, each.flag(), sysFlag, each.body(), text));
     }
     return drafts;
   }
