@@ -341,6 +341,9 @@ public final class FailingImages {
         boolean shrunk = group.tries == 1 && group.smallest.complete();
         group.smallest = new Shrunk(image, shown.get(), shrunk);
         group.awaitsShrinking = !shrunk && !shown.get().waived();
+        if (group.awaitsShrinking) {
+          unhealed.add(new FailingImage(image, shown.get()));
+        }
         group.untried.clear();
         news.accept(shown.get().describe());
         dropExplainedBy(group);

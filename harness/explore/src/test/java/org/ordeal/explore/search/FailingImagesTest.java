@@ -334,6 +334,23 @@ class FailingImagesTest {
     assertThat(failures.groups()).hasSize(groups).allMatch(kept -> kept.group().fails());
   }
 
+  /** The process refutes the shrunk proposal, and confirms a large image with two causes. */
+  @ParameterizedTest
+  @CsvSource({"27, 1", "26, 0"})
+  void shouldTestALargeConfirmedImageForAnotherCause(int write, int news) throws Exception {
+    Recoverer helper = losesIf(lost -> lost.contains(3));
+    Recoverer process = losesIf(lost -> lost.contains(19) || lost.contains(27));
+    Image[] images = {FakeImage.losing(3), FakeImage.losing(3, 19, write)};
+    FailingImages failures = propose(helper, process, images);
+    failures.work(null, false);
+    failures.work(null, false);
+    failures.shown(FakeImage.losing(19), ImageResult.failure(AnomalyKind.LOST, ""));
+
+    assertThat(groups(failures))
+        .filteredOn(one -> one.fails() && one.known() == null)
+        .hasSize(news);
+  }
+
   @Test
   void shouldLetNoViolationFollowFromAWaivedLoss() {
     ImageAnomaly waived = new ImageAnomaly(AnomalyKind.LOST, true, "", -1, AnomalyDetails.NONE);
