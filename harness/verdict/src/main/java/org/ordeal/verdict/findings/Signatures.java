@@ -68,7 +68,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    *     lost messages at its restart or after it had acknowledged them. If it has the named group
    *     {@code group}, {@code message} or (of a store) {@code topic}, every occurrence needs a
    *     match with its own. With the group {@code position}, damage to a store needs a match in the
-   *     logs of its own node, and must begin at or behind that position of the commit log
+   *     logs of its own node, and must begin at or behind that position of the commit log. With the
+   *     group {@code queue}, it needs such a match too, and must be in the queue of that number
    * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
    *     before it, if negative. The named group {@code time} is the line's time, in the zone of
    *     Apache's logs
@@ -194,12 +195,14 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       String value = String.valueOf(details.message());
       // Runs of earlier versions have no position, and are judged as they were then.
       long position = Objects.requireNonNullElse(details.logPosition(), Long.MAX_VALUE);
+      boolean ownLogs = named.contains("position") || named.contains("queue");
       return run.nodes().traces().entrySet().stream()
-          .filter(node -> !named.contains("position") || node.getKey().equals(details.node()))
+          .filter(node -> !ownLogs || node.getKey().equals(details.node()))
           .flatMap(node -> node.getValue().stream())
           .filter(line -> !named.contains("message") || line.contains(value))
           .flatMap(line -> sought.matcher(line).results())
           .filter(at -> !named.contains("topic") || summary.contains(" " + at.group("topic") + "/"))
+          .filter(at -> !named.contains("queue") || summary.contains("/" + at.group("queue") + ":"))
           .filter(at -> !named.contains("group") || at.group("group").equals(details.group()))
           .filter(at -> !named.contains("message") || at.group("message").equals(details.message()))
           .filter(at -> !named.contains("position") || parseLong(at.group("position")) <= position)

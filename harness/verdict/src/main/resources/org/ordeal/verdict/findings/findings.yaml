@@ -1124,7 +1124,11 @@
     stores: [hidden-message, moved-message, reused-offset]
     runs:
       - anomalies: [damaged-store] # one entry has 20 bytes
-        match: [{store: hidden-message}, {store: moved-message}, {store: reused-offset}]
+        match: [{store: hidden-message}, {store: moved-message}]
+        trace: 'main - \[BUG]logic queue order maybe wrong.* Topic: (?<topic>\S+) QID: (?<queue>\d+) Diff: 20$'
+        fault: {effects: [ends-process], hits: BROKER, lasts: true}
+      - anomalies: [damaged-store] # the other replicas show this
+        match: [{store: reused-offset}]
         trace: 'main - \[BUG]logic queue order maybe wrong.* Topic: (?<topic>\S+) QID: \d+ Diff: 20$'
         fault: {effects: [ends-process], hits: BROKER, lasts: true}
       - anomalies: [never-delivered]

@@ -89,6 +89,18 @@ class DamagedStoreTest {
         .anyMatch(Failure::isNew);
   }
 
+  /** In the real run, n0 and n1 have skipped an entry of queue 0. */
+  @ParameterizedTest
+  @CsvSource({"HALF_TOPIC/0:, HALF_TOPIC/3:", "n0, n2"})
+  void shouldCallMovedMessagesNewInAnotherQueueOrStore(String real, String other)
+      throws IOException {
+    RunDirectory run = new RunDirectory(directory);
+    FileTree.copy(Path.of("src/test/signatures/controller-restarts"), directory);
+    Files.writeString(run.stores(), Files.readString(run.stores()).replace(real, other));
+
+    assertThat(labels(run)).contains("new");
+  }
+
   @ParameterizedTest
   @CsvSource({"HIDDEN_MESSAGE, 11", "REUSED_OFFSET, 11", "MOVED_MESSAGE, 1"})
   void shouldCountTheMessagesThatAQueueDoesNotServe(DamageKind kind, long counted) {
