@@ -89,16 +89,19 @@ class DamagedStoreTest {
         .anyMatch(Failure::isNew);
   }
 
-  /** In the real run, n0 and n1 have skipped an entry of queue 0. */
+  /** In the real run, n0 and n1 have skipped an entry of queue 0, and n2 shows the used offset. */
   @ParameterizedTest
-  @CsvSource({"HALF_TOPIC/0:, HALF_TOPIC/3:", "n0, n2"})
-  void shouldCallMovedMessagesNewInAnotherQueueOrStore(String real, String other)
+  @CsvSource({"n0, n0, 5", "n0, n2, 3", "HALF_TOPIC/0:, HALF_TOPIC/3:, 1"})
+  void shouldBlameASkippedEntryOnlyInItsOwnStoreAndQueue(String real, String other, long blamed)
       throws IOException {
     RunDirectory run = new RunDirectory(directory);
     FileTree.copy(Path.of("src/test/signatures/controller-restarts"), directory);
     Files.writeString(run.stores(), Files.readString(run.stores()).replace(real, other));
 
-    assertThat(labels(run)).contains("new");
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).failures())
+        .filteredOn(one -> one.word().equals("Known as skipped-entry"))
+        .extracting(Failure::count)
+        .containsExactly(blamed);
   }
 
   @ParameterizedTest
