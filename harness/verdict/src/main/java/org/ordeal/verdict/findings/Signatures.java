@@ -178,18 +178,23 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       return Stream.of(check, match, trace, fault, message).allMatch(Objects::isNull);
     }
 
+    /** Returns whether the right node has logged a trace that has no named groups. */
+    private boolean isTracedOnNode(Incident one, Recognizer run) {
+      boolean own = OF_ONE_NODE.contains(one.kind()) || (fault != null && fault.onNode());
+      String shownBy = one.anomaly().details().node();
+      String master =
+          one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED
+              ? one.facts().get(Incident.Aspect.NODE)
+              : null;
+      return tracedNodes(run)
+          .anyMatch(node -> own ? node.equals(shownBy) : master == null || node.equals(master));
+    }
+
     private boolean isTraced(Pattern sought, Incident one, Recognizer run) {
       AnomalyDetails details = one.anomaly().details();
       Set<String> named = sought.namedGroups().keySet();
       if (named.isEmpty()) {
-        boolean own = OF_ONE_NODE.contains(one.kind()) || (fault != null && fault.onNode());
-        String master =
-            one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED
-                ? one.facts().get(Incident.Aspect.NODE)
-                : null;
-        return tracedNodes(run)
-            .anyMatch(
-                node -> own ? node.equals(details.node()) : master == null || node.equals(master));
+        return isTracedOnNode(one, run);
       }
       String summary = one.anomaly().summary();
       String value = String.valueOf(details.message());
