@@ -344,8 +344,14 @@ class HostileClientsIT {
       answers.forEach(CompletableFuture::join);
     }
     var all = Command.request(RequestCode.GET_ALL_CONSUMER_OFFSET);
+    var readers = new ArrayList<SocketChannel>();
     for (var i = 0; i < 8; i++) {
-      dial().write(frame(all));
+      readers.add(dial());
+      readers.getLast().write(frame(all));
+    }
+    // The broker builds one list at a time, so a further request would wait for all eight.
+    for (var reader : readers) {
+      receive(reader, ResponseCode.SUCCESS);
     }
     assertThat(requests.ask(port, all).body()).hasSizeGreaterThan(1_000_000);
     assertServes();

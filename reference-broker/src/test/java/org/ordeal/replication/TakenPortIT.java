@@ -67,10 +67,12 @@ class TakenPortIT {
         Thread::startVirtualThread);
   }
 
-  /** A connection from a port that the system has chosen, as any client's. */
+  /** A connection from a port of its own: one that the system chooses may be shared with others. */
   private static Socket outgoing(ServerSocket server) throws IOException {
     var client = new Socket();
     client.setReuseAddress(false);
+    client.bind(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.take(1).getFirst()));
     client.connect(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort()), 5000);
     return client;
