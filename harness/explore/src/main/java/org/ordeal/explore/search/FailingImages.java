@@ -230,9 +230,6 @@ public final class FailingImages {
    * large image is not known yet, so its group takes no shrunk group in, and replaces none.
    */
   private synchronized void add(ImageGroup group) {
-    if (group.standing == Confirmation.CONFIRMED) {
-      dropExplainedBy(group);
-    }
     for (ImageGroup same : groups) {
       if (same.anomaly().resembles(group.anomaly())
           && same.awaitsShrinking == group.awaitsShrinking
@@ -244,6 +241,7 @@ public final class FailingImages {
           same.smallest = group.smallest;
           same.standing = Confirmation.CONFIRMED;
           same.untried.clear();
+          dropExplainedBy(same);
         }
         return;
       }

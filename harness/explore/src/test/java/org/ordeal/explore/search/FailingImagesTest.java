@@ -301,17 +301,16 @@ class FailingImagesTest {
     assertThat(failures.groups()).filteredOn(kept -> kept.group().known() == null).hasSize(news);
   }
 
-  @ParameterizedTest
-  @CsvSource({"19, 1", "12, 2"})
-  void shouldDropALargeImageOnceAnotherOneIsShrunkToItsCause(int write, int groups)
-      throws Exception {
-    Recoverer broker = losesIf(lost -> lost.contains(19) || lost.contains(12));
+  /** The time may end before anybody has looked for the second cause of that image. */
+  @Test
+  void shouldKeepALargeImageWhenAnotherOneIsShrunk() throws Exception {
+    Recoverer broker = losesIf(lost -> lost.contains(19) || lost.contains(27));
     FailingImages failures = new FailingImages(broker, DEFECTS, () -> true, _ -> {});
     failures.shown(FakeImage.losing(3, 19), ImageResult.failure(AnomalyKind.LOST, ""));
-    failures.shown(FakeImage.losing(write, 27), ImageResult.failure(AnomalyKind.LOST, ""));
+    failures.shown(FakeImage.losing(19, 27), ImageResult.failure(AnomalyKind.LOST, ""));
     failures.work(null, true);
 
-    assertThat(failures.groups()).hasSize(groups);
+    assertThat(failures.groups()).hasSize(2);
   }
 
   /** Unshrunk, the image of a known defect would look new when the time is over. */
