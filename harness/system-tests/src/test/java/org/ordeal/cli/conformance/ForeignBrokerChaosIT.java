@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cli.CommandRun;
+import org.ordeal.cli.scenarios.WaitingSchedule;
 import org.ordeal.conformance.ForeignProgram;
 
 /** Runs with faults on brokers that Ordeal knows only as a command. */
@@ -16,22 +17,14 @@ class ForeignBrokerChaosIT {
   @Test
   void shouldPassUnderFaults() throws Exception {
     CommandRun run =
-        CommandRun.of(
-            "run",
-            "durability",
-            "--system",
-            ForeignProgram.write(directory),
-            "--faults",
+        WaitingSchedule.run(
+            directory,
             "kill,partition",
-            "--time",
-            "25s",
-            "--nameservers=1",
-            "--clients=1",
-            "--rate=50",
-            "--seed",
-            "1",
-            "--store",
-            directory.toString());
+            "durability",
+            "--system=" + ForeignProgram.write(directory),
+            "--time=25s",
+            "--seed=1",
+            "--store=" + directory);
 
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
