@@ -178,19 +178,20 @@ public sealed interface ClusterEvent {
      */
     public List<String> starved() {
       boolean spins =
-          processes.entrySet().stream()
-              .filter(
-                  one ->
-                      Stream.of(BROKER, NAMESERVER, CONTROLLER)
-                          .anyMatch(k -> k.names(one.getKey())))
-              .anyMatch(
-                  one -> 3 * one.getValue().ranMillis >= 2 * Math.max(2, processors) * millis);
+          processes.keySet().stream()
+              .filter(one -> Stream.of(BROKER, NAMESERVER, CONTROLLER).anyMatch(k -> k.names(one)))
+              .anyMatch(one -> 3 * ranMillis(one) >= 2 * Math.max(2, processors) * millis);
       boolean late = millis >= 2 * INTERVAL.toMillis();
       return processes.entrySet().stream()
           .filter(one -> !spins && (late || 2 * one.getValue().longestMillis >= millis))
           .map(Map.Entry::getKey)
           .sorted()
           .toList();
+    }
+
+    /** Returns how long the threads of a process ran, added up; 0 if there was no such process. */
+    public long ranMillis(String process) {
+      return processes.containsKey(process) ? processes.get(process).ranMillis : 0;
     }
   }
 

@@ -103,8 +103,15 @@ final class Starvation {
               anomaly.details().observed() == ObservedState.IDLE_PROGRESS
                   && starved(replicas(null), settled, anomaly.sinceNanos());
         };
+    return note(anomaly.kind().id(), explained);
+  }
+
+  /**
+   * Remembers a deadline for the verdict's reason if it is explained, and returns whether it is.
+   */
+  private boolean note(String deadline, boolean explained) {
     if (explained) {
-      missed.add(anomaly.kind().id());
+      missed.add(deadline);
     }
     return explained;
   }
@@ -147,13 +154,8 @@ final class Starvation {
 
   /** Returns whether those that had to replace some nodes were starved. */
   boolean explainsElection(List<String> out, long from, long to) {
-    boolean explained =
-        starved(
-            replicas(out.getFirst()).or(elector::names).and(node -> !out.contains(node)), from, to);
-    if (explained) {
-      missed.add("a fail-over");
-    }
-    return explained;
+    Predicate<String> parts = replicas(out.getFirst()).or(elector::names);
+    return note("a fail-over", starved(parts.and(node -> !out.contains(node)), from, to));
   }
 
   /** An outage lasts from its witness for as long as such requests fail. */
@@ -220,9 +222,20 @@ final class Starvation {
   }
 
   private boolean starved(Predicate<String> parts, long from, long to) {
-    List<String> found = timeline.starved(parts, from, to);
+    List<String> found = timeline.starved(parts.and(one -> !hadItsTime(one, from, to)), from, to);
     starved.addAll(found);
     return !found.isEmpty();
+  }
+
+  /**
+   * Brokers that spin make each other wait. One that ran for most of a deadline was not starved.
+   */
+  private boolean hadItsTime(String node, long from, long to) {
+    return NodeKind.BROKER.names(node)
+        && samples.subMap(from, Math.max(from, to)).values().stream()
+                .mapToLong(used -> 2 * used.ranMillis(node) - used.millis())
+                .sum()
+            > 0;
   }
 
   /**

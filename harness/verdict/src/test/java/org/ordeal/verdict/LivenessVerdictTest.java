@@ -65,6 +65,8 @@ class LivenessVerdictTest {
           new ProcessorTime(900, 100, 100),
           "shares",
           new ProcessorTime(500, 500, 500),
+          "spins-beside-another",
+          new ProcessorTime(620, 1_500, 550),
           "takes-all",
           new ProcessorTime(1_800, 9_000, 900));
 
@@ -133,6 +135,9 @@ class LivenessVerdictTest {
     "refuses-after-20, idle, wakes-many, FAIL",
     "refuses-after-20, spins, idle, FAIL",
     "refuses-after-20, shares, idle, UNKNOWN",
+    "refuses-after-20, spins-beside-another, idle, FAIL",
+    "refuses-after-20, spins-beside-another, starved, UNKNOWN",
+    "refuses-after-20, idle, spins-beside-another, UNKNOWN",
     "power-losses-apart, starved, starved, FAIL"
   })
   void shouldLetStarvationExplainOnlyADeadline(
@@ -256,6 +261,7 @@ class LivenessVerdictTest {
     "idle, idle, false, FAIL",
     "idle, idle, true, UNKNOWN",
     "starved, idle, false, UNKNOWN",
+    "spins-beside-another, idle, false, FAIL",
     "ended, starved, true, FAIL"
   })
   void shouldFailAMissingRecoveryUnlessTheMachineExplainsIt(

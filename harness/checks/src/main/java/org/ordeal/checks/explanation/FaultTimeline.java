@@ -239,15 +239,13 @@ public final class FaultTimeline {
    * it.
    */
   public List<String> starved(Predicate<String> processes, long from, long to) {
-    var some =
-        starved.entrySet().stream()
-            .filter(one -> processes.test(one.getKey()) && one.getValue().overlaps(from, to))
+    List<String> some =
+        starved.keySet().stream()
+            .filter(one -> processes.test(one) && starved.get(one).overlaps(from, to))
             .toList();
     TimeSpans together = new TimeSpans();
-    some.forEach(one -> together.addAll(one.getValue()));
-    return together.coversQuarter(from, to)
-        ? some.stream().map(Map.Entry::getKey).toList()
-        : List.of();
+    some.forEach(one -> together.addAll(starved.get(one)));
+    return together.coversQuarter(from, to) ? some : List.of();
   }
 
   /** Returns whether a write at a time is assumed to be unsynced when a fault begins. */
