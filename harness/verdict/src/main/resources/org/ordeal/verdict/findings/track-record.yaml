@@ -188,6 +188,9 @@
       - anomalies: [unreadable] # the former master copies the empty table of its successor
         trace: 'the topic ordeal0 not exist, consumer'
         fault: {effects: [ends-process, cuts-network, silences], hits: FAIL_OVER, lasts: true}
+      - anomalies: [] # the slaves cannot be read; they take the key's first letter for a sign
+        trace: 'only add attribute is supported while creating topic\. key: essage\.type'
+        traceSuffices: true
   analysis:
     run:
       system: rocketmq:5.3.3
