@@ -281,7 +281,7 @@ public final class Campaign<R> {
   private boolean isAnswered(RunPlan plan, Results run) {
     return plan.request().faults().pace() == Pace.PLANNED
         ? run.verdict() == Verdict.FAIL && !run.failedOnlyByKnownExposure()
-        : testbed.failsFast && run.failures().stream().anyMatch(Results.Failure::isNew);
+        : run.failures().stream().anyMatch(testbed.endsJob);
   }
 
   /** Stores the results of a batch, and reopens the jobs that need a try or another one. */

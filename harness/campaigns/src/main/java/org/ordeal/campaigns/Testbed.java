@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterRuntime;
@@ -54,7 +55,7 @@ public class Testbed {
   private Progress progress;
   private List<Note> notes = List.of();
   private int clusters = 1;
-  boolean failsFast;
+  Predicate<Results.Failure> endsJob = _ -> false;
 
   /** Creates a testbed that prints only the verdicts of rounds. */
   public Testbed(Consumer<String> output, Interruption interruption) {
@@ -76,9 +77,9 @@ public class Testbed {
     return clusters == 1 ? this : showing(Progress.onlyVerdicts(output));
   }
 
-  /** Sets whether a new failure ends its job, so that no cluster takes the remaining rounds. */
-  public Testbed failingFast(boolean wanted) {
-    failsFast = wanted;
+  /** Selects the failures that end their job, so that no cluster takes the remaining rounds. */
+  public Testbed failingFast(Predicate<Results.Failure> decisive) {
+    endsJob = decisive;
     return this;
   }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.DeliveryFigures;
@@ -58,6 +60,7 @@ class CampaignTest {
   private final List<Invocation> invocations = new CopyOnWriteArrayList<>();
   private Runnable duringRun = () -> {};
   private int processors = 2;
+  private Predicate<Failure> decisive = _ -> false;
 
   /**
    * Returns a campaign whose clusters end after two rounds, with these verdicts and then the last.
@@ -86,7 +89,8 @@ class CampaignTest {
             return Collections.nCopies(roundsBegun(run), run.results());
           }
         };
-    return new Campaign<>(fake.sideBySide(processors, 1 << 16), verdict -> verdict != UNKNOWN);
+    return new Campaign<>(
+        fake.failingFast(decisive).sideBySide(processors, 1 << 16), verdict -> verdict != UNKNOWN);
   }
 
   private Job<Verdict> job(RunSpec spec) {
@@ -166,6 +170,15 @@ class CampaignTest {
         .containsExactly(new JobLink(job.digest(), false), new JobLink(job.digest(), true));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 2"})
+  void shouldStartNoClusterAfterADecisiveFailure(boolean decides, int started) throws Exception {
+    decisive = _ -> decides;
+
+    assertThat(campaign(FAIL, PASS).run(List.of(job(KILL.withRounds(3))))).containsExactly(FAIL);
+    assertThat(clusters).hasSize(started);
+  }
+
   @Test
   void shouldNotPassAJobWhoseLastRoundsWereNotRun() {
     duringRun = interruption::stop;
@@ -199,24 +212,25 @@ class CampaignTest {
 
   private static Results results(Verdict verdict) {
     return new Results(
-        verdict,
-        verdict.exitCode(),
-        "",
-        MessageCounts.of(Map.of()),
-        Obligations.NONE,
-        List.of(),
-        List.of(),
-        List.of(),
-        Map.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        AckTable.NONE,
-        MessageExposure.NONE,
-        DeliveryFigures.NONE,
-        List.of(),
-        Set.of());
+            verdict,
+            verdict.exitCode(),
+            "",
+            MessageCounts.of(Map.of()),
+            Obligations.NONE,
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            AckTable.NONE,
+            MessageExposure.NONE,
+            DeliveryFigures.NONE,
+            List.of(),
+            Set.of())
+        .withFailures(verdict == FAIL ? List.of(new Failure("Wrong.", Map.of())) : List.of());
   }
 
   @Test

@@ -28,6 +28,7 @@ import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.detection.Scoreboard.ForkOutcome;
 import org.ordeal.detection.Scoreboard.ForkTry;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -170,7 +171,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
     ForkBuild.switchOn(dist(), on);
     Supplier<GateResult> decision = gate(List.of(rule), runs);
     // A testbed remembers the digest of a system, so each try needs a new one.
-    Testbed testbed = console.testbed().failingFast(true);
+    Testbed testbed = console.testbed().failingFast(Failure::isNew);
     try {
       var invocation = new Invocation(List.of("ordeal", "dev", "detect"), runs);
       Gate.complete(() -> decision.get().useful(), new Shard(1, 1), testbed, invocation);

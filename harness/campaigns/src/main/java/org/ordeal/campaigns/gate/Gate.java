@@ -144,10 +144,12 @@ public final class Gate {
   private final LocalDate today;
   private final Named named;
   private final Map<StoredRun, JudgedRun> judged = new HashMap<>();
-  private SecondOpinion secondOpinion = new SecondOpinion(SecondOpinion::knossos);
   private List<String> part = List.of();
   private @Nullable Topology topology;
   private Function<List<Path>, @Nullable LineCoverage> coverage = _ -> null;
+
+  /** Tests replace Knossos. */
+  SecondOpinion secondOpinion = new SecondOpinion(SecondOpinion::knossos);
 
   /** Creates a gate that judges each run anew from its history, as of today in UTC. */
   public Gate(Named named) {
@@ -180,12 +182,6 @@ public final class Gate {
   /** Sets the function that gives the coverage of changes by some results of the release. */
   public void measureCoverage(Function<List<Path>, @Nullable LineCoverage> ofResults) {
     coverage = ofResults;
-  }
-
-  /** Replaces Knossos, for tests. */
-  Gate asking(SecondOpinion other) {
-    secondOpinion = other;
-    return this;
   }
 
   /** Returns whether a value of {@code --baseline} names a system, and not stored results. */

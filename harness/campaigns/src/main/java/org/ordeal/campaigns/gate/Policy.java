@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Note.NoteKind;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
@@ -50,6 +51,11 @@ public record Policy(
     } catch (IOException e) {
       throw new UsageException("Cannot read the policy %s: %s.".formatted(path, e), e);
     }
+  }
+
+  /** Returns whether a failure is a defect under {@code known}, whatever its amount. */
+  public boolean lists(Failure failure) {
+    return known.stream().anyMatch(one -> one.defectId().equals(AcceptedDefect.id(failure)));
   }
 
   static Policy parse(String file, String text) {

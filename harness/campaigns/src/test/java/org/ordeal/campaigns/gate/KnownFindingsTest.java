@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,8 @@ import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.Results.DefectMatch;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.model.store.RunDirectory;
 
 class KnownFindingsTest {
@@ -90,6 +94,17 @@ class KnownFindingsTest {
     RuleResult result = decide(POLICY, FakeRun.TODAY).ruleResults().getFirst();
     assertThat(result.held()).isFalse();
     assertThat(result.message()).contains(why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"epoch-file, true", "last-copy, false", ", false"})
+  void shouldListOnlyTheDefectsUnderKnown(@Nullable String id, boolean listed) {
+    Failure failure = new Failure("Wrong.", Map.of());
+
+    assertThat(
+            Policy.parse("policy.yaml", POLICY)
+                .lists(id == null ? failure : failure.as(new DefectMatch(id, "", "", Map.of()))))
+        .isEqualTo(listed);
   }
 
   @Test

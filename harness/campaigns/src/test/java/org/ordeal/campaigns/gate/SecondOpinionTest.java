@@ -31,9 +31,9 @@ class SecondOpinionTest {
         Files.writeString(
             scratch.resolve("policy.yaml"),
             "guarantees: [{knossos: true, runtime: [container, process], tolerate: [unmeasured]}]");
-    return new Gate(new Gate.Named(null, null, _ -> ""))
-        .asking(new SecondOpinion(engine))
-        .decide(policy, List.of(RUNS.resolve(run)), List.of());
+    Gate gate = new Gate(new Gate.Named(null, null, _ -> ""));
+    gate.secondOpinion = new SecondOpinion(engine);
+    return gate.decide(policy, List.of(RUNS.resolve(run)), List.of());
   }
 
   private static Supplier<LogEngine> saying(Verdict verdict) {

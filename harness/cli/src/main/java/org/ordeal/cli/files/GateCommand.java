@@ -157,7 +157,7 @@ public final class GateCommand extends Subcommand {
     if (init) {
       return init();
     }
-    var _ = Policy.read(policy); // A mistake in it is reported before any download.
+    Policy rules = Policy.read(policy); // A mistake in it is reported before any download.
     Map<String, SystemUnderTest> systems = new HashMap<>();
     Function<String, SystemUnderTest> build =
         name -> systems.computeIfAbsent(name, _ -> Systems.resolve(name, console::log));
@@ -184,10 +184,11 @@ public final class GateCommand extends Subcommand {
           "The policy has disk faults, which need FUSE. %s For a weaker test, choose the rules without disk faults by --only."
               .formatted(fuse.reason()));
     }
+    // With a baseline, the gate can accept a defect that the policy does not list.
     Testbed testbed =
         output
             .testbed()
-            .failingFast(!keepGoing)
+            .failingFast(one -> !keepGoing && (baseline == null ? !rules.lists(one) : one.isNew()))
             .sideBySide(
                 Runtime.getRuntime().availableProcessors(),
                 Machine.availableMebibytes().orElse(0L));
