@@ -106,9 +106,7 @@ final class Starvation {
     return note(anomaly.kind().id(), explained);
   }
 
-  /**
-   * Remembers a deadline for the verdict's reason if it is explained, and returns whether it is.
-   */
+  /** Returns whether a deadline is explained, and then keeps it for the verdict's reason. */
   private boolean note(String deadline, boolean explained) {
     if (explained) {
       missed.add(deadline);
@@ -228,14 +226,15 @@ final class Starvation {
   }
 
   /**
-   * Brokers that spin make each other wait. One that ran for most of a deadline was not starved.
+   * Returns whether a broker got over half of a processor, on average, while it seemed starved.
+   * Brokers that spin make each other wait, and that is no fault of the machine.
    */
   private boolean hadItsTime(String node, long from, long to) {
-    return NodeKind.BROKER.names(node)
-        && samples.subMap(from, Math.max(from, to)).values().stream()
-                .mapToLong(used -> 2 * used.ranMillis(node) - used.millis())
-                .sum()
-            > 0;
+    return samples.subMap(from, Math.max(from, to)).values().stream()
+            .filter(used -> NodeKind.BROKER.names(node) && used.starved().contains(node))
+            .mapToLong(used -> 2 * used.ranMillis(node) - used.millis())
+            .sum()
+        > 0;
   }
 
   /**

@@ -248,6 +248,16 @@ class LivenessVerdictTest {
     lines.add(new Operation(0, second * SECOND, 1, OperationType.OK, f, answer, key, "n0", null));
   }
 
+  /** The slaves of Apache RocketMQ 5.3.3 spin, and then rest before the deadline. */
+  @ParameterizedTest
+  @CsvSource({"spins-beside-another, false", "starved, true"})
+  void shouldJudgeABrokerByTheTimeInWhichItWaited(String broker, boolean explained) {
+    sample(1, 30, broker, "idle");
+    sample(30, 61, "idle", "idle");
+    lines.add(new RecoveryEnded(false, List.of("n0"), "silent").at(0, 60 * SECOND));
+    assertThat(starvation().explainsUnrecovered(List.of("n0"), false)).isEqualTo(explained);
+  }
+
   @Test
   void shouldLetStarvationAtAnotherTimeExplainNothing() throws IOException {
     RunDirectory run = load("refuses-after-20");
