@@ -114,6 +114,15 @@ class ProofsTest {
   }
 
   @Test
+  void shouldSeeAFailOverThoughTheMasterMissedAPollBeforeIt() throws IOException {
+    role(4_800, "n0", BrokerRole.NO_ANSWER);
+    fault(KILL, 5_000, 6_000);
+    role(5_500, "n1", BrokerRole.LEADER);
+
+    assertThat(sends(_ -> true).readToEnd().judge().proven().getFirst().failedOver()).isTrue();
+  }
+
+  @Test
   void shouldLeaveATakeOverToTheFaultThatFollowsAtOnce() throws IOException {
     role(1_000, "n0", BrokerRole.FOLLOWER);
     role(1_000, "n1", BrokerRole.LEADER);

@@ -166,12 +166,11 @@ public final class FaultTimeline {
       long served = election.endNanos(Disruption.OUT_OF_SERVICE);
       long end = served == Long.MAX_VALUE ? election.healedNanos : served;
       record(Disruption.UNPROVOKED_ELECTION, election.beganNanos, end);
-      starved.forEach(
-          (process, times) -> {
-            if (times.overlaps(election.beganNanos, election.healedNanos)) {
-              starve(process, election.beganNanos, end);
-            }
-          });
+      for (String process : starved.keySet()) {
+        if (starved.get(process).overlaps(election.beganNanos, election.healedNanos)) {
+          starve(process, election.beganNanos, end);
+        }
+      }
     }
   }
 

@@ -36,13 +36,12 @@ public final class RoleTimeline {
     } else if (change.role() == BrokerRole.FOLLOWER
         && change.node().equals(leaders.get(change.group()))) {
       // A leader that was frozen claims to lead until it hears of its successor.
-      roles.forEach(
-          (node, own) -> {
-            if (change.group().equals(groups.get(node))
-                && own.lastEntry().getValue() == BrokerRole.LEADER) {
-              leaders.put(change.group(), node);
-            }
-          });
+      for (String node : roles.keySet()) {
+        if (change.group().equals(groups.get(node))
+            && rolesOf(node).lastEntry().getValue() == BrokerRole.LEADER) {
+          leaders.put(change.group(), node);
+        }
+      }
     }
   }
 
@@ -68,15 +67,27 @@ public final class RoleTimeline {
   /** Returns whether a node was seen as a leader at any moment between two times. */
   public boolean led(String node, long fromNanos, long toNanos) {
     return hit(node, fromNanos).role() == NodeRole.LEADER
-        || roles
-            .getOrDefault(node, Collections.emptyNavigableMap())
-            .subMap(fromNanos, toNanos)
-            .containsValue(BrokerRole.LEADER);
+        || rolesOf(node).subMap(fromNanos, toNanos).containsValue(BrokerRole.LEADER);
+  }
+
+  private NavigableMap<Long, BrokerRole> rolesOf(String node) {
+    return roles.getOrDefault(node, Collections.emptyNavigableMap());
+  }
+
+  /**
+   * Returns a node with the role in which a fault found it. A busy broker can miss a poll, so one
+   * that does not answer keeps its last role until a leader changes.
+   */
+  public Hit hitByFault(String node, long nanos) {
+    var last = rolesOf(node).lowerEntry(nanos);
+    long since = last != null && last.getValue() == BrokerRole.NO_ANSWER ? last.getKey() : nanos;
+    boolean changed = takeOvers.stream().anyMatch(one -> since <= one.nanos && one.nanos < nanos);
+    return hit(node, changed ? nanos : since);
   }
 
   /** Returns a node with the role that it had just before a time. */
   public Hit hit(String node, long nanos) {
-    var last = roles.getOrDefault(node, Collections.emptyNavigableMap()).lowerEntry(nanos);
+    var last = rolesOf(node).lowerEntry(nanos);
     NodeRole role =
         switch (last == null ? BrokerRole.DOWN : last.getValue()) {
           case LEADER -> NodeRole.LEADER;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.explanation.RoleTimeline.TakeOver;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.FaultProof.NodeRole;
 
 class RoleTimelineTest {
 
@@ -25,5 +28,22 @@ class RoleTimelineTest {
     reports("n0", BrokerRole.LEADER);
 
     assertThat(roles.takeOvers()).endsWith(new TakeOver(4, "g0", "n1", "n0"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n0:LEADER n0:NO_ANSWER, LEADER",
+    "n0:FOLLOWER n0:NO_ANSWER, FOLLOWER",
+    "n0:LEADER n0:NO_ANSWER n1:LEADER, UNKNOWN",
+    "n0:LEADER n0:DOWN n0:NO_ANSWER, UNKNOWN",
+    "n0:LEADER n0:DOWN, UNKNOWN",
+    "n0:NO_ANSWER, UNKNOWN"
+  })
+  void shouldLetASilentBrokerKeepItsRoleUntilALeaderChanges(String polls, NodeRole role) {
+    for (String poll : polls.split(" ", -1)) {
+      reports(poll.substring(0, 2), BrokerRole.valueOf(poll.substring(3)));
+    }
+
+    assertThat(roles.hitByFault("n0", nanos + 1).role()).isEqualTo(role);
   }
 }

@@ -97,10 +97,9 @@ public final class Proofs {
             .filter(Exposure::deposes)
             .flatMap(one -> one.takeOver.stream())
             .collect(toSet());
-    exposures.forEach(
-        one ->
-            one.takeOver =
-                one.takeOver.filter(change -> one.deposes() || !caused.contains(change)));
+    for (Exposure one : exposures) {
+      one.takeOver = one.takeOver.filter(change -> one.deposes() || !caused.contains(change));
+    }
   }
 
   /** Returns whether a fault hit a node that has a part in elections. */
@@ -172,7 +171,7 @@ public final class Proofs {
       start = fault.startNanos();
       // Some faults are active only once another node leads.
       long ordered = timeline.injectedNanos(arranging(fault));
-      hits = fault.nodes().stream().map(node -> roles.hit(node, ordered)).toList();
+      hits = fault.nodes().stream().map(node -> roles.hitByFault(node, ordered)).toList();
       hits.stream().map(Hit::group).filter(group -> !group.isEmpty()).forEach(groups::add);
       if (groups.isEmpty()) {
         groups.addAll(roles.groups().values());
