@@ -144,10 +144,9 @@ public final class ExploreCommand extends Subcommand {
             false,
             List.of("--seed={shard+%d}".formatted(seed - 1), "--store=" + PodMain.RESULTS)),
         shards -> {
-          shards.forEach(
-              one ->
-                  console.summary(
-                      "exit code %d: %s".formatted(one.exitCode().number(), one.folder())));
+          for (ShardResult one : shards) {
+            console.summary("exit code %d: %s".formatted(one.exitCode().number(), one.folder()));
+          }
           return ShardOptions.worst(shards.stream().map(ShardResult::exitCode));
         });
   }

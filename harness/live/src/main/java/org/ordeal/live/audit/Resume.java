@@ -236,38 +236,37 @@ public final class Resume {
     Set<String> groups = new TreeSet<>(another ? Set.of() : members.keySet());
     groups.addAll(look.groups());
     Set<String> expected = another ? Set.of() : ledger.groupsWithSends();
-    groups.forEach(
-        group -> {
-          long answering = look.of(group).stream().filter(Broker::answers).count();
-          AuditedGroup then = members.get(group);
-          int brokers = then == null ? 0 : then.brokers().size();
-          List<String> problems = new ArrayList<>(look.problems(List.of(group)));
-          Optional<List<Long>> ends = look.leader(group).flatMap(Broker::ends);
-          if (problems.isEmpty()
-              && ends.map(told -> told.isEmpty() && expected.contains(group)).orElse(true)) {
-            problems.add("It has no topic %s, or does not tell.".formatted(topic));
-          }
-          if (answering < brokers || !problems.isEmpty()) {
-            String why =
-                answering < brokers
-                    ? "%d of %d brokers answer".formatted(answering, brokers)
-                    : String.join(" ", problems);
-            int process = ABSENT + absences.size();
-            for (OperationType type : List.of(OperationType.INVOKE, OperationType.FAIL)) {
-              absences.add(
-                  new Operation(
-                      0,
-                      sinceStart(),
-                      process,
-                      type,
-                      LogOperations.FINAL_READ_END,
-                      null,
-                      topic,
-                      group,
-                      type == OperationType.FAIL ? why : null));
-            }
-          }
-        });
+    for (String group : groups) {
+      long answering = look.of(group).stream().filter(Broker::answers).count();
+      AuditedGroup then = members.get(group);
+      int brokers = then == null ? 0 : then.brokers().size();
+      List<String> problems = new ArrayList<>(look.problems(List.of(group)));
+      Optional<List<Long>> ends = look.leader(group).flatMap(Broker::ends);
+      if (problems.isEmpty()
+          && ends.map(told -> told.isEmpty() && expected.contains(group)).orElse(true)) {
+        problems.add("It has no topic %s, or does not tell.".formatted(topic));
+      }
+      if (answering < brokers || !problems.isEmpty()) {
+        String why =
+            answering < brokers
+                ? "%d of %d brokers answer".formatted(answering, brokers)
+                : String.join(" ", problems);
+        int process = ABSENT + absences.size();
+        for (OperationType type : List.of(OperationType.INVOKE, OperationType.FAIL)) {
+          absences.add(
+              new Operation(
+                  0,
+                  sinceStart(),
+                  process,
+                  type,
+                  LogOperations.FINAL_READ_END,
+                  null,
+                  topic,
+                  group,
+                  type == OperationType.FAIL ? why : null));
+        }
+      }
+    }
     return absences;
   }
 
