@@ -78,7 +78,7 @@ public final class HoldCheck {
         leaders.add(change.node());
       }
     }
-    Map<Integer, HoldInterval> holds = HoldInterval.in(history, faults, groups.keySet());
+    Map<Integer, HoldInterval> holds = HoldInterval.in(history, faults);
     List<HoldInterval> active = new ArrayList<>();
     List<EarlyAck> found = new ArrayList<>();
     for (var positions = history.positions().iterator(); positions.hasNext(); ) {

@@ -12,7 +12,6 @@ import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Fact;
-import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.typed.History;
@@ -29,18 +28,8 @@ record HoldInterval(FaultRecord fault, NemesisOp start, int untilAt, Map<Fact, S
   private static final Set<Fact> FACTS =
       EnumSet.of(Fact.LINK_HELD, Fact.SYNCS_HELD, Fact.NODE_HELD, Fact.ALL_IN_SYNC);
 
-  /** Partitions that separate the nodes that they name from all others. */
-  private static final Set<FaultTarget> TWO_SIDED =
-      EnumSet.of(FaultTarget.ONE, FaultTarget.LEADER, FaultTarget.SITES, FaultTarget.LEADER_SITE);
-
-  private static final Set<Map<String, Object>> ENDLESS_STALLS =
-      Set.of(
-          Map.of("latency_ms", 0L, "operation", "all", "path", "**"),
-          Map.of("latency_ms", 0L, "operation", "fsync", "path", "**"));
-
   /** Returns the holds of a history, by the position of their start. */
-  static Map<Integer, HoldInterval> in(
-      History history, List<FaultRecord> faults, Set<String> brokers) {
+  static Map<Integer, HoldInterval> in(History history, List<FaultRecord> faults) {
     Map<Integer, HoldInterval> holds = new HashMap<>();
     Map<Integer, Integer> ends = new HashMap<>();
     List<NemesisOp> events = history.events();
@@ -51,8 +40,7 @@ record HoldInterval(FaultRecord fault, NemesisOp start, int untilAt, Map<Fact, S
         if (change.stage() == Stage.ACTIVE && number >= 0 && number < faults.size()) {
           FaultRecord fault = faults.get(number);
           int end = ends.getOrDefault(number, Integer.MAX_VALUE);
-          holds.put(
-              op.invokedAt(), new HoldInterval(fault, op, end, declared(fault, faults, brokers)));
+          holds.put(op.invokedAt(), new HoldInterval(fault, op, end, declared(fault, faults)));
         }
         ends.put(number, op.invokedAt());
       }
@@ -61,32 +49,18 @@ record HoldInterval(FaultRecord fault, NemesisOp start, int untilAt, Map<Fact, S
     return holds;
   }
 
-  private static Map<Fact, Set<String>> declared(
-      FaultRecord fault, List<FaultRecord> all, Set<String> brokers) {
+  private static Map<Fact, Set<String>> declared(FaultRecord fault, List<FaultRecord> all) {
     Map<Fact, Set<String>> held = new EnumMap<>(Fact.class);
     BiConsumer<Fact, String> add =
         (fact, subject) -> held.computeIfAbsent(fact, any -> new HashSet<>()).add(subject);
     FACTS.forEach(fact -> fault.seen(fact).forEach(seen -> add.accept(fact, seen.node())));
-    // Older runs have none of these facts, but their partitions and stalls can be recognised.
-    if (held.isEmpty() && !fault.seen(Fact.CUT).isEmpty() && TWO_SIDED.contains(fault.target())) {
-      for (String other : brokers) {
-        if (!fault.nodes().contains(other)) {
-          fault.nodes().forEach(node -> add.accept(Fact.LINK_HELD, node + "->" + other));
-        }
-      }
-    } else if (fault.traits().has(Trait.STALLS_SYNCS)
-        && ENDLESS_STALLS.contains(fault.attributes())) {
-      fault.nodes().forEach(node -> add.accept(Fact.SYNCS_HELD, node));
-    }
     // Another fault, such as a restart, may have started a node that this one had stopped.
     all.stream()
-        .filter(
-            other ->
-                other.startNanos() < fault.lastNanos() && fault.startNanos() < other.lastNanos())
+        .filter(other -> other.startNanos() < fault.lastNanos())
+        .filter(other -> fault.startNanos() < other.lastNanos())
         .filter(
             other -> !other.equals(fault) && other.traits().has(Trait.ENDS_PROCESS, Trait.UNKNOWN))
-        .forEach(
-            other -> held.getOrDefault(Fact.NODE_HELD, new HashSet<>()).removeAll(other.nodes()));
+        .forEach(one -> held.getOrDefault(Fact.NODE_HELD, new HashSet<>()).removeAll(one.nodes()));
     // A stall that met no sync has no evidence, and that is just what a broker without syncs
     // causes.
     held.keySet().removeIf(fact -> !fault.tookEffect() && fact != Fact.SYNCS_HELD);

@@ -164,7 +164,6 @@ class HoldCheckTest {
     "SYNC_MASTER, ASYNC, 2, inSyncReplicas=2, LINK_HELD:n0->n1, REPLICA_MEMORY",
     "SYNC_MASTER, SYNC, 2, inSyncReplicas=2, LINK_HELD:n1->n0, REPLICA_MEMORY",
     "SYNC_MASTER, SYNC, 2, inSyncReplicas=2, NODE_HELD:n1, REPLICA_MEMORY",
-    "SYNC_MASTER, SYNC, 2, inSyncReplicas=2, CUT:network, REPLICA_MEMORY",
     "SYNC_MASTER, SYNC, 2, inSyncReplicas=2, SYNCS_HELD:n1, ",
     "SYNC_MASTER, SYNC, 3, inSyncReplicas=2, NODE_HELD:n1, ",
     "SYNC_MASTER, SYNC, 3, inSyncReplicas=3, NODE_HELD:n1, REPLICA_MEMORY",
@@ -274,7 +273,7 @@ class HoldCheckTest {
       Topology topology, boolean fails) {
     hardened(topology);
     node = null;
-    hold("CUT:network");
+    hold("LINK_HELD:n0->n1 LINK_HELD:n0->n2");
     acknowledge(invoke());
 
     assertThat(check().failed()).isEqualTo(fails);
