@@ -191,10 +191,11 @@ final class Starvation {
         && (saturated || !gaveUp.isEmpty())
         && gaveUp.stream()
             .allMatch(
-                at ->
-                    behind
-                        ? starved(parts, at - STILL_NANOS, at)
-                        : during(parts, at - timeoutNanos, at))
+                at -> {
+                  long from = at - (behind ? STILL_NANOS : timeoutNanos);
+                  Predicate<String> waiting = parts.and(node -> !hadItsTime(node, from, at));
+                  return behind ? starved(waiting, from, at) : during(waiting, from, at);
+                })
         && missed.add("the recovery of " + String.join(", ", names));
   }
 
@@ -220,17 +221,18 @@ final class Starvation {
   }
 
   private boolean starved(Predicate<String> parts, long from, long to) {
-    List<String> found = timeline.starved(parts.and(one -> !hadItsTime(one, from, to)), from, to);
+    List<String> found = timeline.starved(parts, from, to);
     starved.addAll(found);
     return !found.isEmpty();
   }
 
   /**
    * Returns whether a broker got over half of a processor, on average, while it seemed starved.
-   * Brokers that spin make each other wait, and that is no fault of the machine.
+   * Brokers that spin make each other wait, and that is no fault of the machine. This counts only
+   * for a recovery: a sound broker can need as much to serve the load.
    */
   private boolean hadItsTime(String node, long from, long to) {
-    return samples.subMap(from, Math.max(from, to)).values().stream()
+    return samples.subMap(from, to).values().stream()
             .filter(used -> NodeKind.BROKER.names(node) && used.starved().contains(node))
             .mapToLong(used -> 2 * used.ranMillis(node) - used.millis())
             .sum()

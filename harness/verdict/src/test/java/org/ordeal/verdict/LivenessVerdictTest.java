@@ -135,9 +135,7 @@ class LivenessVerdictTest {
     "refuses-after-20, idle, wakes-many, FAIL",
     "refuses-after-20, spins, idle, FAIL",
     "refuses-after-20, shares, idle, UNKNOWN",
-    "refuses-after-20, spins-beside-another, idle, FAIL",
-    "refuses-after-20, spins-beside-another, starved, UNKNOWN",
-    "refuses-after-20, idle, spins-beside-another, UNKNOWN",
+    "refuses-after-20, spins-beside-another, idle, UNKNOWN",
     "power-losses-apart, starved, starved, FAIL"
   })
   void shouldLetStarvationExplainOnlyADeadline(
