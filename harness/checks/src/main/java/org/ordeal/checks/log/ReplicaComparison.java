@@ -118,11 +118,13 @@ record ReplicaComparison(LogPass pass, AnomalyCollector anomalies) {
     Sighting second = other.served.get(one.offset());
     AnomalyDetails details = pass.message(one).at(one.offset()).node(other.node);
     String serves = second == null ? "nothing" : second.message().value();
+    boolean had =
+        pass.history.sightings(one.message()).anyMatch(seen -> other.node.equals(seen.node()));
     anomalies.add(
         AnomalyKind.DIVERGENCE,
         one.key(),
         second == null
-            ? details.observed(ObservedState.ABSENT)
+            ? details.observed(had ? ObservedState.ONCE_SERVED : ObservedState.ABSENT)
             : details.observed(ObservedState.DIFFERENT).otherMessage(serves),
         "At offset %d node %s serves %s and node %s serves %s, in %s."
             .formatted(one.offset(), one.node(), one.message(), other.node, serves, one.key()),

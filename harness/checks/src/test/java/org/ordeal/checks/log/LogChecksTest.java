@@ -75,6 +75,24 @@ class LogChecksTest {
   }
 
   @Test
+  void shouldTellAMessageThatAReplicaHasLostFromOneThatItNeverServed() {
+    for (String reader : List.of("n0", "n1")) {
+      CheckResult result =
+          new LogHistory()
+              .sent("1.0", 0)
+              .sent("1.1", 1)
+              .pollOf(reader, 0, "1.0", "1.1")
+              .finalRead("n0", "1.0", "1.1")
+              .finalRead("n1", "1.0", "")
+              .durability();
+
+      assertThat(result.anomalies())
+          .map(one -> one.details().observed())
+          .containsExactly(reader.equals("n1") ? ObservedState.ONCE_SERVED : ObservedState.ABSENT);
+    }
+  }
+
+  @Test
   void shouldPassWhenEverythingAcknowledgedIsWhereItWasAcknowledged() {
     CheckResult result =
         new LogHistory()

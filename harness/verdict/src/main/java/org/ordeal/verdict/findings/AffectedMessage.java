@@ -1,6 +1,7 @@
 package org.ordeal.verdict.findings;
 
 import static org.ordeal.history.FaultTraits.Trait.STOPS_CLEANLY;
+import static org.ordeal.history.messaging.DeliveryOperations.delayMillis;
 
 import java.util.stream.Stream;
 import org.ordeal.history.Incident;
@@ -8,7 +9,6 @@ import org.ordeal.history.Incident.Aspect;
 import org.ordeal.history.Incident.LogPart;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
-import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.model.run.RunInfo;
@@ -23,6 +23,8 @@ public enum AffectedMessage {
   TORN_ENTRY,
   /** It waits in the timer store: a timer message, or the retry of a pop. No delay level does. */
   TIMER,
+  /** A timer that is no longer than the step of {@code clock-step}, and one second of precision. */
+  SHORT_TIMER,
   /** A timer message of the largest size that the broker accepts. */
   LARGEST_TIMER,
   /** A timer that was not yet over at the last clean restart, which flushes the timer store. */
@@ -30,6 +32,8 @@ public enum AffectedMessage {
 
   /** A timer that is due on arrival is flushed only with a later one, which comes this soon. */
   private static final long NEXT_TIMER_NANOS = 10_000_000_000L;
+
+  private static final long SHORT_MILLIS = 4_000;
 
   private static final int SECTOR_BYTES = 512;
 
@@ -53,6 +57,8 @@ public enum AffectedMessage {
                   .filter(stop -> stop.nodes().contains(one.facts().getOrDefault(Aspect.NODE, "")))
                   .allMatch(
                       stop -> stop.startNanos() - NEXT_TIMER_NANOS < one.anomaly().sinceNanos());
+      case SHORT_TIMER ->
+          TIMER.fits(one, run) && delayMillis(String.valueOf(details.message())) <= SHORT_MILLIS;
       case LARGEST_TIMER ->
           TIMER.fits(one, run) && MessageVariant.LARGEST.marks(String.valueOf(details.message()));
     };
@@ -71,7 +77,7 @@ public enum AffectedMessage {
         run.spec().cluster().proxies() > 0
             || Stream.of(ConsumerKind.POP, ConsumerKind.PUSH_POP).anyMatch(details::isConsumer);
     return details.stage() == DeliveryStage.TIMER
-        ? DeliveryOperations.delayMillis(String.valueOf(details.message())) % 1_000 > 0
+        ? delayMillis(String.valueOf(details.message())) % 1_000 > 0
         : details.stage() == DeliveryStage.RETRY && pops;
   }
 }

@@ -19,7 +19,6 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
@@ -93,7 +92,7 @@ public record Recognizer(
         failure.evidence().incidents().stream().map(one -> one.anomaly().details()).toList();
     Failure charged = damages.isEmpty() ? failure : null;
     for (AnomalyDetails damage : damages) {
-      List<Failure> seen = all.stream().filter(one -> leaves(one, damage.damage())).toList();
+      List<Failure> seen = all.stream().filter(one -> leaves(one, damage, failure)).toList();
       if (seen.stream().noneMatch(one -> one.unrecovered().contains(damage.node()))) {
         long occurrences = seen.stream().mapToLong(Failure::count).sum();
         var alike =
@@ -111,12 +110,14 @@ public record Recognizer(
     return Stream.ofNullable(charged);
   }
 
-  private boolean leaves(Failure seen, @Nullable DamageKind kind) {
-    return kind != null
+  /** A defect with signatures for damage leaves only the damage that a signature has recognised. */
+  private boolean leaves(Failure seen, AnomalyDetails damage, Failure of) {
+    return damage.damage() != null
         && !seen.anomalies().containsKey(AnomalyKind.DAMAGED_STORE)
         && possible.stream()
             .filter(one -> one.known().equals(seen.known()))
-            .anyMatch(one -> one.signatures().stores().contains(kind));
+            .filter(one -> of.known() != null || signatures(one).noneMatch(RunFailure::isOfStores))
+            .anyMatch(one -> one.signatures().stores().contains(damage.damage()));
   }
 
   private Failure label(Failure failure, Results results) {

@@ -4,6 +4,7 @@ import static java.lang.Long.parseLong;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
 import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
+import static org.ordeal.history.anomaly.AnomalyDetails.ObservedState.ABSENT;
 
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disruption;
+import org.ordeal.checks.explanation.RoleTimeline.TakeOver;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
@@ -180,14 +182,15 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
 
     /** Returns whether the right node has logged a trace that has no named groups. */
     private boolean isTracedOnNode(Incident one, Recognizer run) {
-      boolean own = OF_ONE_NODE.contains(one.kind()) || (fault != null && fault.onNode());
-      String shownBy = one.anomaly().details().node();
+      AnomalyDetails details = one.anomaly().details();
+      boolean lacks = one.kind() == AnomalyKind.DIVERGENCE && details.observed() == ABSENT;
+      boolean own = lacks || OF_ONE_NODE.contains(one.kind()) || (fault != null && fault.onNode());
       String master =
           one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED
               ? one.facts().get(Incident.Aspect.NODE)
               : null;
-      return tracedNodes(run)
-          .anyMatch(node -> own ? node.equals(shownBy) : master == null || node.equals(master));
+      String expected = own ? details.node() : master;
+      return tracedNodes(run).anyMatch(node -> expected == null ? !own : node.equals(expected));
     }
 
     private boolean isTraced(Pattern sought, Incident one, Recognizer run) {
@@ -235,6 +238,10 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
      */
     private boolean disablesBroker() {
       return endsBroker() || (anomalies.contains(AnomalyKind.UNREADABLE) && message == null);
+    }
+
+    boolean isOfStores() {
+      return anomalies.contains(AnomalyKind.DAMAGED_STORE);
     }
 
     /** Returns whether the defect makes a broker end by itself. */
@@ -355,7 +362,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       long shown = one.anomaly().shownNanos();
       long intact = Objects.requireNonNullElse(one.anomaly().details().intactNanos(), from);
       return start <= one.toNanos()
-          && (lasts || intact - AFTER_HEALING_NANOS <= fault.lastNanos())
+          && (lasts || intact - AFTER_HEALING_NANOS <= dangerEnd(fault, run))
           && (sinceSeconds == null
               || faultFreeNanos(from, start, run) <= SECONDS.toNanos(sinceSeconds))
           && (afterSeconds == null
@@ -366,6 +373,16 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           && (withinSeconds == null
               || Math.max(start - shown, shown - fault.lastNanos())
                   <= SECONDS.toNanos(withinSeconds));
+    }
+
+    /** A killed master answers nothing, so its fail-over harms nothing after the take-over. */
+    private long dangerEnd(FaultRecord fault, Recognizer run) {
+      return run.timeline().roles().takeOvers().stream()
+          .filter(_ -> hits == Reach.FAIL_OVER && fault.traits().has(Trait.ENDS_PROCESS))
+          .mapToLong(TakeOver::nanos)
+          .filter(nanos -> isActiveAt(fault, nanos))
+          .max()
+          .orElse(fault.lastNanos());
     }
 
     private static long faultFreeNanos(long from, long to, Recognizer run) {

@@ -633,7 +633,7 @@
     runs:
       - anomalies: [never-delivered]
         check: delay
-        message: TIMER
+        message: SHORT_TIMER
         match: [{observed: only-in-log}]
         fault: {effects: [shifts-clock], hits: LEADER, sinceSeconds: 0, withinSeconds: 3} # the size of clock-step
   fact: IN_LOG
@@ -1137,7 +1137,7 @@
         match: [{stage: retry, consumer: push}]
         most: 2 # the skipped retry, and the one that gets a used offset
         trace: 'main - \[BUG]logic queue order maybe wrong.* Topic: %RETRY%(?<group>\S+) QID: \d+ Diff: 20$'
-        fault: {effects: [ends-process], hits: FAIL_OVER, lasts: true}
+        fault: {effects: [stops-cleanly], hits: BROKER, sinceSeconds: 15, lasts: true} # a retry waits up to 10 s
   fact: IN_LOG
   remedy:
     text: No remedy is known.

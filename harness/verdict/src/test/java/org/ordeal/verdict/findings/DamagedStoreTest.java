@@ -74,6 +74,12 @@ class DamagedStoreTest {
         .doesNotContain("skipped-entry", "reused-epoch");
   }
 
+  @Test
+  void shouldNotLetMissingRetriesAnswerForAQueueWithoutASkippedEntry() throws IOException {
+    assertThat(labels(damaged("signatures/skipped-retries", DamageKind.HIDDEN_MESSAGE)))
+        .containsOnlyOnce("new", "skipped-entry");
+  }
+
   /** In the real run, n1 has skipped one retry of ordeal-sql-filters, and became the master. */
   @ParameterizedTest
   @CsvSource({"RETRY%ordeal-sql-filters QID, RETRY%ordeal-push QID", "Diff: 20, Diff: 40"})

@@ -353,6 +353,8 @@ class RecognitionTest {
           slave-ahead      | ,"loses-disk"               | ''
           slave-ahead      | "role":"leader"             | "role":"follower"
           revived-queue-entries | "absent"               | "different"
+          revived-queue-entries | "absent"               | "once-served"
+          revived-queue-entries | "nothing","node":"n0"  | "nothing","node":"n2"
           revived-queue-entries | ends-process           | silences
           revived-queue-entries | queue repeatedly       | queue
           unsynced-queues  | ,"drops-unsynced"           | ''

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,7 @@ import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Sighting;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
 
@@ -173,6 +176,71 @@ class SameCauseTest {
         .flatMap(one -> one.evidence().incidents())
         .extracting(one -> one.anomaly().details().message())
         .contains("412#29", "5444ms-25#2");
+  }
+
+  /** Judges a real run of {@code src/test/signatures} with other lines in its history. */
+  private Results edited(String name, UnaryOperator<String> line) throws IOException {
+    FileTree.copy(Path.of("src/test/signatures", name), directory);
+    Path packed = directory.resolve("history.jsonl.gz");
+    try (var in = new GZIPInputStream(Files.newInputStream(packed))) {
+      var lines = new String(in.readAllBytes(), UTF_8).lines().map(line).toList();
+      Files.write(directory.resolve("history.jsonl"), lines);
+    }
+    Files.delete(packed);
+    return judge(directory);
+  }
+
+  private static List<String> newMessages(Results results) {
+    return results.failures().stream()
+        .filter(Failure::isNew)
+        .flatMap(one -> one.evidence().incidents().stream())
+        .map(one -> String.valueOf(one.anomaly().details().message()))
+        .distinct()
+        .toList();
+  }
+
+  /** In the real run, this timer was sent just after the clock had gone back by 3 s. */
+  @ParameterizedTest
+  @CsvSource({"1979ms-30#3, false", "6979ms-30#3, true"})
+  void shouldLetAStepOfTheClockSkipOnlyAShortTimer(String timer, boolean isNew) throws IOException {
+    Results results = edited("rocksdb-timers", line -> line.replace("1979ms-30#3", timer));
+
+    assertThat(newMessages(results).contains(timer)).isEqualTo(isNew);
+  }
+
+  /**
+   * In the real run, the master was killed at 87 s, another took over at 88 s, and the kill was
+   * healed at 99 s. The first topic was created at 86 s, and the second at 95 s.
+   */
+  @ParameterizedTest
+  @CsvSource({"topic/ordeal-churn-43-25, false", "topic/ordeal-churn-43-28, true"})
+  void shouldLetAKilledMasterTakeNoTopicOfItsSuccessor(String topic, boolean isNew)
+      throws IOException {
+    Results results =
+        edited(
+            "skipped-retries",
+            line ->
+                line.contains("\"f\":\"list\"")
+                    ? line.replace('"' + topic + '"', "\"topic/other\"")
+                    : line);
+
+    assertThat(results.failures())
+        .filteredOn(
+            one ->
+                one.evidence().incidents().stream()
+                    .anyMatch(gone -> topic.equals(gone.anomaly().details().message())))
+        .map(Failure::isNew)
+        .containsOnly(isNew);
+  }
+
+  /** In the real run, one of two missing retries was sent back 7 s before the clean restart. */
+  @Test
+  void shouldLetASkippedEntryTakeRetriesOnlyAtACleanStop() throws IOException {
+    assertThat(newMessages(edited("skipped-retries", line -> line))).isEmpty();
+
+    Path evidence = directory.resolve("evidence.json");
+    Files.writeString(evidence, Files.readString(evidence).replace(",\"stops-cleanly\"", ""));
+    assertThat(newMessages(judge(directory))).hasSize(2);
   }
 
   /** A real run, with three changes: an old timer, a delay level, and a log without the drop. */
