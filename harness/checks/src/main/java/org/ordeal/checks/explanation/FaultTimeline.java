@@ -238,13 +238,12 @@ public final class FaultTimeline {
    * it.
    */
   public List<String> starved(Predicate<String> processes, long from, long to) {
-    List<String> some =
-        starved.keySet().stream()
-            .filter(one -> processes.test(one) && starved.get(one).overlaps(from, to))
-            .toList();
+    Map<String, TimeSpans> some = new TreeMap<>(starved);
+    some.keySet().removeIf(processes.negate());
+    some.values().removeIf(times -> !times.overlaps(from, to));
     TimeSpans together = new TimeSpans();
-    some.forEach(one -> together.addAll(starved.get(one)));
-    return together.coversQuarter(from, to) ? some : List.of();
+    some.values().forEach(together::addAll);
+    return together.coversQuarter(from, to) ? List.copyOf(some.keySet()) : List.of();
   }
 
   /** Returns whether a write at a time is assumed to be unsynced when a fault begins. */

@@ -239,7 +239,8 @@ class SameCauseTest {
     assertThat(newMessages(edited("skipped-retries", line -> line))).isEmpty();
 
     Path evidence = directory.resolve("evidence.json");
-    Files.writeString(evidence, Files.readString(evidence).replace(",\"stops-cleanly\"", ""));
+    Files.writeString(
+        evidence, Files.readString(evidence).replace("stops-cleanly", "ends-process"));
     assertThat(newMessages(judge(directory))).hasSize(2);
   }
 
