@@ -118,8 +118,10 @@ record ReplicaComparison(LogPass pass, AnomalyCollector anomalies) {
     Sighting second = other.served.get(one.offset());
     AnomalyDetails details = pass.message(one).at(one.offset()).node(other.node);
     String serves = second == null ? "nothing" : second.message().value();
+    var sightings = pass.history.sightings(one.message());
     boolean had =
-        pass.history.sightings(one.message()).anyMatch(seen -> other.node.equals(seen.node()));
+        sightings.anyMatch(
+            seen -> other.node.equals(seen.node()) && seen.place().equals(one.place()));
     anomalies.add(
         AnomalyKind.DIVERGENCE,
         one.key(),

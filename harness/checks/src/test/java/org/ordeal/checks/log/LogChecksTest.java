@@ -93,6 +93,21 @@ class LogChecksTest {
   }
 
   @Test
+  void shouldNotTakeAnotherCopyOfAMessageForTheOneThatAReplicaLacks() {
+    CheckResult result =
+        new LogHistory()
+            .sent("1.0", 0)
+            .finalRead("n0", "1.0", "1.0")
+            .finalRead("n1", "1.0", "")
+            .durability();
+
+    assertThat(result.anomalies())
+        .map(one -> one.details().observed())
+        .contains(ObservedState.ABSENT)
+        .doesNotContain(ObservedState.ONCE_SERVED);
+  }
+
+  @Test
   void shouldPassWhenEverythingAcknowledgedIsWhereItWasAcknowledged() {
     CheckResult result =
         new LogHistory()

@@ -53,7 +53,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   public enum ObservedState implements Labeled {
     /** The node has nothing in the place of the message or setting. */
     ABSENT,
-    /** The node has nothing in the place of a message that it has served at another time. */
+    /** The node has nothing in a place where it has served the message at another time. */
     ONCE_SERVED,
     /** The node has something else in that place. */
     DIFFERENT,
