@@ -118,10 +118,9 @@ record ReplicaComparison(LogPass pass, AnomalyCollector anomalies) {
     Sighting second = other.served.get(one.offset());
     AnomalyDetails details = pass.message(one).at(one.offset()).node(other.node);
     String serves = second == null ? "nothing" : second.message().value();
-    var sightings = pass.history.sightings(one.message());
-    boolean had =
-        sightings.anyMatch(
-            seen -> other.node.equals(seen.node()) && seen.place().equals(one.place()));
+    var byOther =
+        pass.history.sightings(one.message()).filter(seen -> other.node.equals(seen.node()));
+    boolean had = byOther.anyMatch(seen -> seen.place().equals(one.place()));
     anomalies.add(
         AnomalyKind.DIVERGENCE,
         one.key(),
