@@ -1,6 +1,5 @@
 package org.ordeal.model.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -159,17 +158,10 @@ public record RunDirectory(Path path) {
   /**
    * Reads {@code run.json}.
    *
-   * @throws UsageException if it is missing, corrupt or in the format of version 1
+   * @throws UsageException if it is missing or corrupt
    */
   public RunInfo info() {
-    Path file = file("run.json");
-    JsonNode document = Documents.read(file, JsonNode.class);
-    if (document.has("options") && !document.has("spec")) {
-      throw new UsageException(
-          "%s was written by version 1 of Ordeal, whose format is no longer read; repeat the run."
-              .formatted(path));
-    }
-    return Documents.read(file, RunInfo.class);
+    return Documents.read(file("run.json"), RunInfo.class);
   }
 
   /** Writes {@code run.json}. */

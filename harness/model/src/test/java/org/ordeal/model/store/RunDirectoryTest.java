@@ -99,16 +99,8 @@ class RunDirectoryTest {
   }
 
   @Test
-  void shouldRefuseARunOfVersion1InOneSentence() throws IOException {
-    Files.writeString(directory.resolve("run.json"), "{\"workload\": \"log\", \"options\": {}}");
-    assertThatThrownBy(new RunDirectory(directory)::info)
-        .isInstanceOf(UsageException.class)
-        .hasMessageContainingAll("version 1", "repeat the run");
-  }
-
-  @Test
   void shouldRefuseADocumentThatDescribesNoRun() throws IOException {
-    for (String text : List.of("{}", "[]", "{\"spec\": {}}")) {
+    for (String text : List.of("{}", "[]", "{\"spec\": {}}", "{\"options\": {}}")) {
       Files.writeString(directory.resolve("run.json"), text);
       assertThatThrownBy(new RunDirectory(directory)::info)
           .isInstanceOf(UsageException.class)
