@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
@@ -29,6 +30,7 @@ import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.IdleStateOp;
 import org.ordeal.history.typed.Op.LookupOp;
+import org.ordeal.history.typed.Op.NameChangeOp;
 import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.OffsetRange;
 import org.ordeal.history.typed.Op.PullAheadOp;
@@ -123,10 +125,7 @@ public final class FinalStateCheck {
       return;
     } else if (op instanceof RoutesOp routes) {
       answered(op);
-      for (String topic : routes.wrong()) {
-        String summary = "%s has a wrong route for the topic %s.".formatted(op.node(), topic);
-        report(AnomalyKind.WRONG_ROUTE, op, summary, AnomalyDetails.of(topic));
-      }
+      routes.wrong().forEach(topic -> wrongRoute(routes, topic));
     } else if (op instanceof LookupOp lookup && answered(op)) {
       lookedUp(lookup);
     } else if (op instanceof TimeLookupOp lookup && answered(op)) {
@@ -147,6 +146,17 @@ public final class FinalStateCheck {
 
   private void report(AnomalyKind kind, Op op, String summary, AnomalyDetails details) {
     anomalies.add(kind, op.completion().key(), summary, details.node(op.node()), op.completion());
+  }
+
+  /** The route was intact when the topic was last changed, or when it was last seen right. */
+  private void wrongRoute(RoutesOp answer, String topic) {
+    var changes = history.ok(NameChangeOp.class).filter(one -> one.name().endsWith("/" + topic));
+    var answers = history.ok(RoutesOp.class).filter(one -> one.node().equals(answer.node()));
+    var seen = Stream.<Op>concat(changes, answers.filter(one -> !one.wrong().contains(topic)));
+    long intact = seen.mapToLong(Op::endNanos).filter(at -> at < answer.endNanos()).max().orElse(0);
+    String summary = "%s has a wrong route for the topic %s.".formatted(answer.node(), topic);
+    var details = AnomalyDetails.of(topic).with("intactNanos", intact);
+    report(AnomalyKind.WRONG_ROUTE, answer, summary, details);
   }
 
   /** Since its last entry, an index may have waited for a truncated log to reach its former end. */

@@ -1405,7 +1405,7 @@
     runs:
       - anomalies: [wrong-route]
         trace: 'topic changed, (?<message>ordeal-churn-\S+) OLD' # the load changes no other topic
-        fault: {effects: [ends-process, deposes-leader], hits: BROKER, lasts: true}
+        fault: {effects: [ends-process, deposes-leader], hits: BROKER}
   remedy:
     text: No remedy is known. A change of another topic did not correct the route.
   analysis:

@@ -233,6 +233,28 @@ class SameCauseTest {
         .containsOnly(isNew);
   }
 
+  /**
+   * In the real run, the routes were right at 149 s, the topic was changed at 153 s, and all
+   * brokers restarted from 159 s on. The routes were read at 261 s, at 333 s just after a power
+   * loss, and at 460 s after no further fault.
+   */
+  @ParameterizedTest
+  @CsvSource({"32900, false", "43785, false", "62902, true"})
+  void shouldLetAStaleRouteFollowOnlyAFaultSinceItWasRight(int index, boolean isNew)
+      throws IOException {
+    String topic = "ordeal-churn-42-15";
+    String wrong = "\"value\":[\"" + topic + "\"]";
+    Results results =
+        edited(
+            "stale-route",
+            line ->
+                line.startsWith("{\"index\":" + index + ",")
+                    ? line.replace("\"value\":null", wrong)
+                    : line);
+
+    assertThat(newMessages(results).contains(topic)).isEqualTo(isNew);
+  }
+
   /** In the real run, one of two missing retries was sent back 7 s before the clean restart. */
   @Test
   void shouldLetASkippedEntryTakeRetriesOnlyAtACleanStop() throws IOException {
