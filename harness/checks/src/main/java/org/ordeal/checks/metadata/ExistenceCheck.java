@@ -136,11 +136,8 @@ public final class ExistenceCheck extends DescribedCheck {
     if (!change.creates()) {
       return listed || altered ? STILL_LISTED : null;
     }
-    return listed
-        ? null
-        : altered
-            ? "has lost the settings that it was given"
-            : "was created, and is not among them";
+    String missing = "was created, and is not among them";
+    return listed ? null : altered ? "has lost the settings that it was given" : missing;
   }
 
   /** Reports a change that still showed in the listing invoked at {@code listedAt}, if any. */

@@ -177,11 +177,8 @@ public final class FinalStateCheck {
 
   private void lookedUp(TimeLookupOp lookup) {
     if (!borders(lookup.found(), lookup.wanted())) {
-      notFound(
-          lookup,
-          Lookup.TIME,
-          "a message of the time " + lookup.wanted(),
-          AnomalyDetails.NONE.with("found", lookup.found()));
+      String wanted = "a message of the time " + lookup.wanted();
+      notFound(lookup, Lookup.TIME, wanted, AnomalyDetails.NONE.with("found", lookup.found()));
     }
   }
 

@@ -19,6 +19,10 @@ public enum AffectedMessage {
   NEWEST,
   /** It got the offset of an older message. */
   SHADOWED,
+  /** The broker that acknowledged it did not lead, and never led until the anomaly showed. */
+  ON_FOLLOWER,
+  /** A delayed or transactional message, which the broker itself writes to its queue. */
+  HELD,
   /** A boundary of sectors lies before or in the tag of its entry in its queue. */
   TORN_ENTRY,
   /** It waits in the timer store: a timer message, or the retry of a pop. No delay level does. */
@@ -48,6 +52,11 @@ public enum AffectedMessage {
       // The place of a held or unacknowledged message in the log is not known.
       case NEWEST -> one.isIn(LogPart.NEWEST) || !one.facts().containsKey(Aspect.LOG_PART);
       case SHADOWED -> one.isIn(LogPart.SHADOWED);
+      case ON_FOLLOWER -> {
+        String node = String.valueOf(one.anomaly().operations().getFirst().node());
+        yield !run.timeline().roles().led(node, one.fromNanos(), one.toNanos());
+      }
+      case HELD -> one.facts().getOrDefault(Aspect.MESSAGE_KIND, "").matches("delay|transaction");
       case TORN_ENTRY -> details.offset() != null && isTorn(details.offset(), run.info());
       case TIMER -> isTimer(details, run.info());
       case UNFLUSHED_TIMER ->

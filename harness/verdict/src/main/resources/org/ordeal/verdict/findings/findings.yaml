@@ -2182,11 +2182,14 @@
     runs:
       - anomalies: [vanished, resurrected]
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, sinceSeconds: 30}
+      - anomalies: [vanished, resurrected] # the NameServer still named a deposed leader
+        message: ON_FOLLOWER
+        fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true, withinSeconds: 60}
   remedy:
     text: No remedy is known. Check every broker's topics.json before using a new topic.
   analysis:
     effect: Topics and groups that were created in the last 12 s are gone, and their messages are unreadable. Topics and groups that were deleted in that time come back.
-    cause: "`SlaveSynchronize` polls the leader's list, and takes even an older one. After an election, a DLedger follower may poll nothing for 30 s, until it registers again."
+    cause: "`SlaveSynchronize` polls the leader's list, and takes even an older one. After an election, a DLedger follower may poll nothing for 30 s, until it registers again. A deposed leader also acknowledges changes while a NameServer still names it as the master, because `AdminBrokerProcessor` does not check the role. Nobody copies these changes."
     seen: Seen in 3 of 3 runs.
     run:
       system: rocketmq:5.5.0
@@ -2200,7 +2203,7 @@
     chinese:
       title: 新 Topic 在故障切换时消失
       effect: 最近 12 秒内创建的 Topic 和消费组消失，其消息无法读取；已删除的会重现。
-      cause: "`SlaveSynchronize` 轮询 Leader 的列表，即使更旧也会采用。选举之后，DLedger Follower 在再次注册之前最多 30 秒不会轮询。"
+      cause: "`SlaveSynchronize` 轮询 Leader 的列表，即使更旧也会采用。选举之后，DLedger Follower 在再次注册之前最多 30 秒不会轮询。只要 NameServer 仍把已降级的 Leader 当作 Master，它也会确认变更，因为 `AdminBrokerProcessor` 不检查角色。这些变更不会被复制。"
       seen: 3 次运行全部出现。
       remedy: 尚无已知对策。使用新 Topic 之前，请检查每个 Broker 的 topics.json。
       needs: 创建或删除 Topic、消费组之后数秒内发生故障切换。
@@ -2224,10 +2227,14 @@
       - anomalies: [inconsistent-offset, truncated]
         beside: consumed-then-lost
         fault: {effects: [drops-unsynced], hits: LEADER, sinceSeconds: 10}
+      - anomalies: [inconsistent-offset] # the broker writes a committed or due message again
+        message: HELD
+        most: 3
+        fault: {effects: [drops-unsynced], hits: LEADER, sinceSeconds: 0}
   remedy:
     text: No remedy is known. Consumers must tolerate a message whose send failed.
   analysis:
-    effect: Consumers get an unacknowledged message, which a power loss then erases.
+    effect: Consumers get an unacknowledged message, which a power loss then erases. A committed or delayed message comes again, but at another offset.
     cause: In controller mode, `CommitLog.getConfirmOffset` ignores the synced position. Before 5.3.0 (apache/rocketmq#8239), the other modes ignored it too.
     seen: Seen in 4 of 6 runs.
     run:
@@ -2241,7 +2248,7 @@
       Note over Master: power loss, message gone
     chinese:
       title: 消息在落盘之前就被投递
-      effect: 消费者收到一条尚未确认的消息，随后断电将其抹去。
+      effect: 消费者收到一条尚未确认的消息，随后断电将其抹去。已提交的事务消息或延迟消息会再次到达，但位点不同。
       cause: 在 Controller 模式下，`CommitLog.getConfirmOffset` 不考虑已刷盘的位置。在 5.3.0（apache/rocketmq#8239）之前，其他模式也是如此。
       seen: 6 次运行中出现 4 次。
       remedy: 尚无已知对策。消费者必须能容忍发送失败的消息。

@@ -255,6 +255,49 @@ class SameCauseTest {
     assertThat(newMessages(results).contains(topic)).isEqualTo(isNew);
   }
 
+  /**
+   * In the real run, n0 took over from n2 at 251 s. The NameServer still named n2, which
+   * acknowledged a change of this group at 257 s.
+   */
+  @ParameterizedTest
+  @CsvSource({"n2, false", "n0, true"})
+  void shouldLetOnlyADeposedLeaderLoseALateChange(String node, boolean isNew) throws IOException {
+    Results results =
+        edited(
+            "deposed-leader",
+            line ->
+                line.matches("\\{\"index\":378(01|37),.*")
+                    ? line.replace("\"node\":\"n2\"", "\"node\":\"" + node + "\"")
+                    : line);
+
+    assertThat(newMessages(results).contains("group/ordeal-churn-373-23")).isEqualTo(isNew);
+  }
+
+  /**
+   * In the real run, a consumer got this message during a power loss, 14 ms after its commit. Later
+   * the message had another offset. The edit makes the fault a kill, which keeps the page cache.
+   */
+  @Test
+  void shouldLetOnlyAPowerLossMoveACommitThatWasJustDelivered() throws IOException {
+    assertThat(newMessages(edited("rewritten-commit", line -> line))).isEmpty();
+
+    Path evidence = directory.resolve("evidence.json");
+    Files.writeString(
+        evidence, Files.readString(evidence).replace("drops-unsynced", "ends-process"));
+    assertThat(newMessages(judge(directory))).contains("later.commit-2214#35");
+  }
+
+  /** The edit lets the power loss begin 74 ms after that delivery. */
+  @Test
+  void shouldLetAPowerLossMoveNoCommitThatWasDeliveredBeforeIt() throws IOException {
+    edited("rewritten-commit", line -> line);
+    Path evidence = directory.resolve("evidence.json");
+    Files.writeString(
+        evidence, Files.readString(evidence).replace("279226605029", "279400000000"));
+
+    assertThat(newMessages(judge(directory))).contains("later.commit-2214#35");
+  }
+
   /** In the real run, one of two missing retries was sent back 7 s before the clean restart. */
   @Test
   void shouldLetASkippedEntryTakeRetriesOnlyAtACleanStop() throws IOException {
