@@ -61,7 +61,7 @@ public final class Broker implements AutoCloseable {
   private final TimedDelivery timed;
   private final DelayedDelivery delayed;
   private final Transactions transactions;
-  private final ConsumeRequests consuming;
+  final ConsumeRequests consuming;
   private final Registrar registrar;
   private final RemotingClient forwarding;
   private final RemotingServer server;
@@ -193,10 +193,6 @@ public final class Broker implements AutoCloseable {
 
   BrokerContext node() {
     return node;
-  }
-
-  ConsumeRequests consuming() {
-    return consuming;
   }
 
   int informedNameServers() {

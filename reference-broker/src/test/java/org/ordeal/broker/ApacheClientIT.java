@@ -350,7 +350,7 @@ class ApacheClientIT {
     consumer.registerMessageListener(collect(seen));
     consumer.start();
     try {
-      await().atMost(TIMEOUT).until(() -> cluster.broker(0).consuming().held() > 0);
+      await().atMost(TIMEOUT).until(() -> cluster.broker(0).consuming.held() > 0);
       producer.send(new Message(topic, bytes("hello")));
       await().atMost(Duration.ofSeconds(10)).until(() -> seen.contains("hello"));
     } finally {

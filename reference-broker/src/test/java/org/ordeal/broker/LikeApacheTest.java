@@ -254,10 +254,10 @@ class LikeApacheTest {
         requests.submit(
             broker.address().getPort(),
             Requests.request(RequestCode.PULL_MESSAGE, fields.split(" ")));
-    Polling.await().until(() -> broker.consuming().held() == 1);
+    Polling.await().until(() -> broker.consuming.held() == 1);
 
     cluster.clock().advance(Duration.ofMillis(14_999));
-    assertThat(broker.consuming().held()).isOne();
+    assertThat(broker.consuming.held()).isOne();
     cluster.clock().advance(Duration.ofMillis(1));
 
     assertThat(answer.join().code()).isEqualTo(ResponseCode.PULL_NOT_FOUND);

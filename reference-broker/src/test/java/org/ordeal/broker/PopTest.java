@@ -81,7 +81,7 @@ class PopTest extends PopCalls {
                 throw new IllegalStateException(e);
               }
             });
-    await().until(() -> leader().consuming().held() == 1);
+    await().until(() -> leader().consuming.held() == 1);
     requests.send(leader(), "wake", "m0", Map.of());
     var popped = new ArrayList<>(waiting.get(60, TimeUnit.SECONDS));
     for (int i = 1; i < 5; i++) {
@@ -213,7 +213,7 @@ class PopTest extends PopCalls {
 
     var waiting = new FutureTask<>(() -> popOrdered("fifo", "c", MINUTE, MINUTE));
     Thread.startVirtualThread(waiting);
-    await().until(() -> leader().consuming().held() == 1);
+    await().until(() -> leader().consuming.held() == 1);
     cluster.clock().advance(Duration.ofSeconds(2));
     var second = waiting.get(60, TimeUnit.SECONDS);
     assertThat(second).extracting(MessageExt::getQueueOffset).containsExactly(1L, 2L, 3L);

@@ -90,7 +90,7 @@ class RequestCostTest {
   @Test
   void shouldDoLinearWorkForThePopsThatWaitOnManyQueues() throws Exception {
     var waiting = List.of(pop(), pop());
-    await().until(() -> broker.consuming().held() == 2);
+    await().until(() -> broker.consuming.held() == 2);
     callsOfReplica.set(0);
 
     requests.send(broker, "T", "first", Map.of());

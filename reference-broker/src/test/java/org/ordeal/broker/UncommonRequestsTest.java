@@ -49,7 +49,7 @@ class UncommonRequestsTest {
               .withField("sysFlag", "7")
               .withField("suspendTimeoutMillis", "15000");
       var held = requests.submit(broker.address().getPort(), pull);
-      Polling.await().until(() -> broker.consuming().held() == 1);
+      Polling.await().until(() -> broker.consuming.held() == 1);
       var commit =
           Command.request(RequestCode.UPDATE_CONSUMER_OFFSET, queue).withField("commitOffset", "1");
       requests.ask(broker, commit);
