@@ -139,6 +139,7 @@ final class Blame {
     SendOp send = send(anomaly);
     if (send != null) {
       boolean ofStored = kind == AnomalyKind.UNEXPECTED || kind == AnomalyKind.NOT_FOUND_BY_KEY;
+      ofStored |= kind == AnomalyKind.INCONSISTENT_OFFSET && send.held(); // It may be read again.
       from = undated || ofStored ? storedNanos(send) : from;
       to = Math.min(to, describe(send, facts));
       // Such a message was out of reach when it was acknowledged, whichever faults came later.

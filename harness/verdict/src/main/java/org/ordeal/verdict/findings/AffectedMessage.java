@@ -19,8 +19,8 @@ public enum AffectedMessage {
   NEWEST,
   /** It got the offset of an older message. */
   SHADOWED,
-  /** The broker that acknowledged it did not lead, and never led until the anomaly showed. */
-  ON_FOLLOWER,
+  /** The broker that acknowledged it had been replaced as the leader at the last take-over. */
+  ON_FORMER_LEADER,
   /** A delayed or transactional message, which the broker itself writes to its queue. */
   HELD,
   /** A boundary of sectors lies before or in the tag of its entry in its queue. */
@@ -52,12 +52,14 @@ public enum AffectedMessage {
       // The place of a held or unacknowledged message in the log is not known.
       case NEWEST -> one.isIn(LogPart.NEWEST) || !one.facts().containsKey(Aspect.LOG_PART);
       case SHADOWED -> one.isIn(LogPart.SHADOWED);
-      case ON_FOLLOWER -> {
-        String node = String.valueOf(one.anomaly().operations().getFirst().node());
-        yield !run.timeline().roles().led(node, one.fromNanos(), one.toNanos());
-      }
+      case ON_FORMER_LEADER ->
+          run.timeline().roles().takeOvers().stream()
+              .filter(takeOver -> takeOver.nanos() < one.fromNanos())
+              .reduce((_, later) -> later)
+              .filter(last -> last.former().equals(one.anomaly().operations().getFirst().node()))
+              .isPresent();
       case HELD -> one.facts().getOrDefault(Aspect.MESSAGE_KIND, "").matches("delay|transaction");
-      case TORN_ENTRY -> details.offset() != null && isTorn(details.offset(), run.info());
+      case TORN_ENTRY -> Stream.ofNullable(details.offset()).anyMatch(at -> isTorn(at, run.info()));
       case TIMER -> isTimer(details, run.info());
       case UNFLUSHED_TIMER ->
           TIMER.fits(one, run)

@@ -2183,8 +2183,8 @@
       - anomalies: [vanished, resurrected]
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, sinceSeconds: 30}
       - anomalies: [vanished, resurrected] # the NameServer still named a deposed leader
-        message: ON_FOLLOWER
-        fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true, withinSeconds: 60}
+        message: ON_FORMER_LEADER
+        fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: LEADER, lasts: true, withinSeconds: 60}
   remedy:
     text: No remedy is known. Check every broker's topics.json before using a new topic.
   analysis:

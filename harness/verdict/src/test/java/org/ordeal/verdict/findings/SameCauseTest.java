@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
@@ -260,7 +261,7 @@ class SameCauseTest {
    * acknowledged a change of this group at 257 s.
    */
   @ParameterizedTest
-  @CsvSource({"n2, false", "n0, true"})
+  @CsvSource({"n2, false", "n0, true", "n1, true"})
   void shouldLetOnlyADeposedLeaderLoseALateChange(String node, boolean isNew) throws IOException {
     Results results =
         edited(
@@ -285,6 +286,23 @@ class SameCauseTest {
     Files.writeString(
         evidence, Files.readString(evidence).replace("drops-unsynced", "ends-process"));
     assertThat(newMessages(judge(directory))).contains("later.commit-2214#35");
+  }
+
+  /** The edit makes it a message that was first read at 109 s, and read again during the fault. */
+  @Test
+  void shouldLetAPowerLossMoveNoOldCommit() throws IOException {
+    Results results =
+        edited(
+            "rewritten-commit",
+            line ->
+                line.matches("\\{\"index\":5232[45],.*")
+                    ? line.replace("later.commit-2214#35", "later.commit-285#8")
+                    : line);
+
+    assertThat(results.failures())
+        .filteredOn(one -> one.anomalies().containsKey(AnomalyKind.INCONSISTENT_OFFSET))
+        .isNotEmpty()
+        .noneMatch(one -> one.known() != null && one.known().id().equals("delivered-unsynced"));
   }
 
   /** The edit lets the power loss begin 74 ms after that delivery. */
