@@ -62,7 +62,7 @@ public final class Broker implements AutoCloseable {
   private final DelayedDelivery delayed;
   private final Transactions transactions;
   final ConsumeRequests consuming;
-  private final Registrar registrar;
+  final Registrar registrar;
   private final RemotingClient forwarding;
   private final RemotingServer server;
   private long topicsTold = -1;
@@ -193,10 +193,6 @@ public final class Broker implements AutoCloseable {
 
   BrokerContext node() {
     return node;
-  }
-
-  int informedNameServers() {
-    return registrar.informed();
   }
 
   @Override

@@ -176,7 +176,7 @@ public final class TestCluster implements AutoCloseable {
 
   private int registeredLeader() {
     int leader = leader();
-    if (leader < 0 || broker(leader).informedNameServers() == nameServers.size()) {
+    if (leader < 0 || broker(leader).registrar.informed() == nameServers.size()) {
       return leader;
     }
     if (clock instanceof ManualClock manual) {
