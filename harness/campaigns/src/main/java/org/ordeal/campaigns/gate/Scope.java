@@ -242,11 +242,8 @@ record Scope(
 
   /** Returns a result about a key of the rule. */
   RuleResult result(String key, boolean held, String message) {
-    return new RuleResult(
-        entry.line(key),
-        held ? Status.OK : Status.UNMET,
-        Character.toUpperCase(message.charAt(0)) + message.substring(1),
-        null);
+    String sentence = Character.toUpperCase(message.charAt(0)) + message.substring(1);
+    return new RuleResult(entry.line(key), held ? Status.OK : Status.UNMET, sentence, null);
   }
 
   /** Returns the result on a number that must be reached. */

@@ -22,6 +22,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.run.ScriptStep;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
@@ -99,7 +100,13 @@ record TransitionRule(GuaranteeRule base, String from, String fromDigest) implem
     RunSpec run = base.spec();
     boolean raft = run.cluster().topology() == Topology.DLEDGER;
     var open = Transition.series(run.cluster(), open(missing(earlier) == 0 ? List.of() : earlier));
-    return Scope.inRounds(run, open.stream().map(one -> one.round(run.cluster(), from)).toList())
+    var rounds = open.stream().map(one -> new ArrayList<>(one.round(run.cluster(), from))).toList();
+    // On a busy machine, consumers are slow to start. Each further run gives them 15 s more.
+    if (!earlier.isEmpty()) {
+      ScriptStep first = rounds.getFirst().getFirst();
+      rounds.getFirst().set(0, first.on(first.nodes(), 15_000L * earlier.size(), 0));
+    }
+    return Scope.inRounds(run, List.copyOf(rounds))
         .withRate(scope().size().rate().orElse(raft ? RAFT_RATE : RATE))
         .withClients(scope().size().clients().orElse(1));
   }

@@ -107,8 +107,26 @@ class TransitionRuleTest {
     RunSpec next = Objects.requireNonNull(decision.lacking().getFirst().run());
     assertThat(decision.open()).isFalse();
     assertThat(Objects.requireNonNull(next.faults().script()).rounds())
+        .map(TransitionRuleTest::faults)
         .isEqualTo(
-            Stream.of(wanted).map(one -> one.round(SINGLE, String.valueOf(baseline))).toList());
+            Stream.of(wanted)
+                .map(one -> faults(one.round(SINGLE, String.valueOf(baseline))))
+                .toList());
+  }
+
+  private static List<String> faults(List<ScriptStep> round) {
+    return round.stream().map(ScriptStep::fault).toList();
+  }
+
+  @Test
+  void shouldBeginTheFaultsOfEachFurtherRunLater() throws IOException {
+    for (String delay : List.of("0", "15000", "30000")) {
+      RunSpec next = Objects.requireNonNull(decide().lacking().getFirst().run());
+      ScriptStep first =
+          Objects.requireNonNull(next.faults().script()).rounds().getFirst().getFirst();
+      assertThat(first.delayMillis()).isEqualTo(delay);
+      store(asked(), EnumSet.complementOf(EnumSet.of(Feature.RESETS)), POSSIBLE);
+    }
   }
 
   @Test
