@@ -80,8 +80,10 @@ public final class TransferFault extends GroupFault {
       } else {
         long stallMillis = Attribute.longValue(attributes(), STALL);
         boolean tried = stallMillis > 0 && tryFailingTransfer(leader, successor, stallMillis);
-        tookEffect(
-            handOver(successor) || (tried && leaderOf(environment, successor).equals(successor)));
+        PlannedNode leads = handOver(successor) ? null : leaderOf(environment, successor);
+        tookEffect(leads == null || (tried && leads.equals(successor)));
+        // A fault that is aimed at the former leader must not hit one that still leads.
+        formerLeader = leader.equals(leads) ? nodes() : formerLeader;
       }
     }
 

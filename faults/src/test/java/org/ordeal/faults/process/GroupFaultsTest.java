@@ -74,8 +74,19 @@ class GroupFaultsTest {
   @Test
   void shouldNotTakeAnElectionForATransferThatWasRefused() throws Exception {
     group.refusals = 1;
-    assertThat(inject(new TransferFault()).tookEffect()).isFalse();
+    Injection transfer = inject(new TransferFault());
+    assertThat(transfer.tookEffect()).isFalse();
+    assertThat(transfer.displaced()).containsExactly("n0");
     assertThat(group.leader).isEqualTo("n2");
+  }
+
+  @Test
+  void shouldNotCallALeaderFormerIfItsTransferFailed() throws Exception {
+    group.nodes.getLast().frozen = true;
+    Injection transfer = inject(new TransferFault());
+
+    assertThat(transfer.tookEffect()).isFalse();
+    assertThat(transfer.displaced()).containsExactly("n2").doesNotContain(group.leader);
   }
 
   @Test
