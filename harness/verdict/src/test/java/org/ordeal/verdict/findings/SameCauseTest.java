@@ -310,8 +310,7 @@ class SameCauseTest {
   void shouldLetAPowerLossMoveNoCommitThatWasDeliveredBeforeIt() throws IOException {
     edited("rewritten-commit", line -> line);
     Path evidence = directory.resolve("evidence.json");
-    Files.writeString(
-        evidence, Files.readString(evidence).replace("279226605029", "279400000000"));
+    Files.writeString(evidence, Files.readString(evidence).replace("279226605029", "279400000000"));
 
     assertThat(newMessages(judge(directory))).contains("later.commit-2214#35");
   }
