@@ -61,8 +61,8 @@ public final class Broker implements AutoCloseable {
   private final TimedDelivery timed;
   private final DelayedDelivery delayed;
   private final Transactions transactions;
-  final ConsumeRequests consuming;
-  final Registrar registrar;
+  final ConsumeRequests consuming; // Tests wait for its held requests.
+  final Registrar registrar; // Tests wait for its registrations.
   private final RemotingClient forwarding;
   private final RemotingServer server;
   private long topicsTold = -1;

@@ -80,6 +80,7 @@ public final class TransferFault extends GroupFault {
       } else {
         long stallMillis = Attribute.longValue(attributes(), STALL);
         boolean tried = stallMillis > 0 && tryFailingTransfer(leader, successor, stallMillis);
+        // The leader after a failed hand-over; null if the hand-over succeeded.
         PlannedNode leads = handOver(successor) ? null : leaderOf(environment, successor);
         tookEffect(leads == null || (tried && leads.equals(successor)));
         // A fault that is aimed at the former leader must not hit one that still leads.

@@ -148,15 +148,18 @@ public final class FinalStateCheck {
     anomalies.add(kind, op.completion().key(), summary, details.node(op.node()), op.completion());
   }
 
-  /** The route was intact when the topic was last changed, or when it was last seen right. */
-  private void wrongRoute(RoutesOp answer, String topic) {
+  /**
+   * Reports a wrong route. It was intact when the topic was last changed, or when it was last seen
+   * right. If neither is known, no earlier fault explains it.
+   */
+  private void wrongRoute(RoutesOp op, String topic) {
     var changes = history.ok(NameChangeOp.class).filter(one -> one.name().endsWith("/" + topic));
-    var answers = history.ok(RoutesOp.class).filter(one -> one.node().equals(answer.node()));
+    var answers = history.ok(RoutesOp.class).filter(one -> one.node().equals(op.node()));
     var seen = Stream.<Op>concat(changes, answers.filter(one -> !one.wrong().contains(topic)));
-    long intact = seen.mapToLong(Op::endNanos).filter(at -> at < answer.endNanos()).max().orElse(0);
-    String summary = "%s has a wrong route for the topic %s.".formatted(answer.node(), topic);
-    var details = AnomalyDetails.of(topic).with("intactNanos", intact);
-    report(AnomalyKind.WRONG_ROUTE, answer, summary, details);
+    var intact = seen.mapToLong(Op::endNanos).filter(at -> at < op.endNanos()).max();
+    String summary = "%s has a wrong route for the topic %s.".formatted(op.node(), topic);
+    var details = AnomalyDetails.of(topic).with("intactNanos", intact.orElse(op.endNanos()));
+    report(AnomalyKind.WRONG_ROUTE, op, summary, details);
   }
 
   /** Since its last entry, an index may have waited for a truncated log to reach its former end. */

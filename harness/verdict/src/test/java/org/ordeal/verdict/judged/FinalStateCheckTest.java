@@ -205,6 +205,10 @@ class FinalStateCheckTest {
     add(LogOperations.ROUTES, List.of("t", "u"), null);
 
     assertThat(result().count(AnomalyKind.WRONG_ROUTE)).isEqualTo(2);
+    assertThat(result().anomalies())
+        .as("nothing tells when these routes were right")
+        .allMatch(one -> Long.valueOf(one.shownNanos()).equals(one.details().intactNanos()))
+        .allMatch(one -> one.shownNanos() > 0);
     assertThat(inspection().unrouted()).isEmpty();
   }
 
