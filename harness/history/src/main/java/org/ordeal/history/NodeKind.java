@@ -16,6 +16,9 @@ public enum NodeKind {
   /** Sends and receives on behalf of the workload. */
   CLIENT("c", "client node");
 
+  /** The zone of a node's logs. Apache's logback files fix GMT+8, and do not print it. */
+  public static final String LOG_ZONE = "+08:00";
+
   private final String prefix;
   private final String text;
   private final Pattern names;

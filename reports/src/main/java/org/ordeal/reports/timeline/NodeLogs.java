@@ -39,9 +39,6 @@ public final class NodeLogs {
   private static final long MAX_FILE_BYTES = 256L << 20;
   private static final int SECONDS_END = "2026-12-31 23:59:59".length();
 
-  /** Apache's logback files fix GMT+8, whatever the machine's zone, and do not print it. */
-  private static final String APACHE_ZONE = "+08:00";
-
   private static final long ZONE_STEP_MILLIS = 30 * 60_000;
 
   private static final Pattern STAMP =
@@ -188,7 +185,7 @@ public final class NodeLogs {
       return false;
     }
     try {
-      String zone = Objects.requireNonNullElse(stamp.group(4), APACHE_ZONE);
+      String zone = Objects.requireNonNullElse(stamp.group(4), NodeKind.LOG_ZONE);
       Instant time = Instant.parse(stamp.group(1) + "T" + stamp.group(2) + zone);
       secondMillis = time.toEpochMilli() - startMillis;
       if (stamp.group(4) == null) {

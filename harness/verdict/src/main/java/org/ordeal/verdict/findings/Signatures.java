@@ -1,14 +1,13 @@
 package org.ordeal.verdict.findings;
 
 import static java.lang.Long.parseLong;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
 import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
 import static org.ordeal.history.anomaly.AnomalyDetails.ObservedState.ABSENT;
 
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -31,6 +30,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Incident;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -74,7 +74,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    *     group {@code queue}, it needs such a match too, and must be in the queue of that number
    * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
    *     before it, if negative. The named group {@code time} is the line's time, in the zone of
-   *     Apache's logs
+   *     Apache's logs. If null, the cluster must have been out of service at that time
    * @param traceSuffices whether the trace proves the defect even without a failure
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
@@ -97,8 +97,6 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       @Nullable Integer mostPercent,
       boolean keepsSynced,
       @Nullable AffectedMessage message) {
-
-    private static final ZoneOffset LOG_ZONE = ZoneOffset.ofHours(8);
 
     /** Anomalies whose trace counts only in the logs of the node that shows them. */
     private static final Set<AnomalyKind> OF_ONE_NODE =
@@ -214,15 +212,16 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           .filter(at -> !named.contains("group") || at.group("group").equals(details.group()))
           .filter(at -> !named.contains("message") || at.group("message").equals(details.message()))
           .filter(at -> !named.contains("position") || parseLong(at.group("position")) <= position)
-          .anyMatch(at -> traceSeconds == null || isNear(at.group("time"), traceSeconds, one, run));
+          .anyMatch(at -> !named.contains("time") || isInTime(at.group("time"), one, run));
     }
 
-    private static boolean isNear(String logged, int seconds, Incident one, Recognizer run) {
-      Instant line = LocalDateTime.parse(logged.replace(' ', 'T')).toInstant(LOG_ZONE);
-      Instant shown =
-          Instant.parse(run.info().origin().startedAt()).plusNanos(one.anomaly().shownNanos());
-      long after = (shown.toEpochMilli() - line.toEpochMilli()) / 1_000;
-      return Math.min(0, seconds) <= after && after <= Math.max(0, seconds);
+    private boolean isInTime(String logged, Incident one, Recognizer run) {
+      Instant line = Instant.parse(logged.replace(' ', 'T') + NodeKind.LOG_ZONE);
+      long nanos = Instant.parse(run.info().origin().startedAt()).until(line).toNanos();
+      long after = NANOSECONDS.toSeconds(one.anomaly().shownNanos() - nanos);
+      return traceSeconds == null
+          ? run.timeline().during(Disruption.OUT_OF_SERVICE).overlaps(nanos, nanos)
+          : Math.min(0, traceSeconds) <= after && after <= Math.max(0, traceSeconds);
     }
 
     /** Returns the nodes whose logs have the trace, by name. */

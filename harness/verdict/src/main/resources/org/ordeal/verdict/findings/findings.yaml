@@ -348,8 +348,13 @@
       - anomalies: [never-delivered]
         match: [{stage: retry}, {stage: first-delivery}]
         most: 200
-        trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
-        fault: {effects: [ends-process, silences, cuts-network, deposes-leader, stops-writes, fills-disk, stalls-syncs, fails-syncs], hits: BROKER, sinceSeconds: 25} # two retries
+        trace: '^(?<time>[\d-]{10} [\d:.]{8,12}) ERROR .*?revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
+        fault: {effects: &refusing [ends-process, silences, cuts-network, deposes-leader, stops-writes, fills-disk, stalls-syncs, fails-syncs], hits: BROKER}
+      - anomalies: [never-delivered] # Runs of earlier versions have kept the line without its time.
+        match: [{stage: retry}, {stage: first-delivery}]
+        most: 200
+        trace: '^revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
+        fault: {effects: *refusing, hits: BROKER, sinceSeconds: 25} # two retries
   fact: IN_LOG
   remedy:
     text: No remedy is proven. With minInSyncReplicas=2, never stop both slaves at once.

@@ -326,6 +326,26 @@ class SameCauseTest {
     assertThat(newMessages(judge(directory))).hasSize(2);
   }
 
+  /**
+   * In the real run, this message was sent at 60 s, and the master refused its retry at 136 s with
+   * a full disk. The edits date all refusals to a time before the first fault, or take their dates
+   * away as earlier versions did.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', false",
+    "' 10:5\\d:\\d\\d', ' 10:50:05', true",
+    "'\"2027[^\"]*?, revive', '\"revive', true"
+  })
+  void shouldKnowAnOldPopOnlyIfItsRetryWasRefusedInAnOutage(String from, String to, boolean isNew)
+      throws IOException {
+    FileTree.copy(Path.of("src/test/signatures/late-retries"), directory);
+    Path evidence = directory.resolve("evidence.json");
+    Files.writeString(evidence, Files.readString(evidence).replaceAll(from, to));
+
+    assertThat(newMessages(judge(directory)).contains("11#0~many-keys")).isEqualTo(isNew);
+  }
+
   /** A real run, with three changes: an old timer, a delay level, and a log without the drop. */
   @Test
   void shouldCallNewWhatTheTimerStoreInRocksDbDoesNotExplain() throws IOException {
