@@ -41,7 +41,10 @@ class HeldMessagesTest {
   void shouldGiveUpEarlyOnlyOnAMessageThatALogCallsDropped(@TempDir Path node) throws Exception {
     Files.writeString(
         Files.createDirectory(node.resolve("logs")).resolve("pop.log"),
-        "revive error, msg is %RETRY%g_t ordeal:1#1:x\nrevived %RETRY%g_t ordeal:1#2:x\n");
+        """
+        2027-01-04 10:51:07 ERROR PopReviveService_1 - revive error, msg is %RETRY%g_t ordeal:1#1:x
+        2027-01-04 10:51:08 INFO PopReviveService_1 - revived %RETRY%g_t ordeal:1#2:x
+        """);
     Set<String> dropped = Set.copyOf(Traces.dropped(node).toList());
     List<String> awaited = List.of("1#1", "1#2");
 

@@ -74,7 +74,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    *     group {@code queue}, it needs such a match too, and must be in the queue of that number
    * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
    *     before it, if negative. The named group {@code time} is the line's time, in the zone of
-   *     Apache's logs. If null, the cluster must have been out of service at that time
+   *     Apache's logs. If null, that time is after the last witness, and the cluster was out of
+   *     service then
    * @param traceSuffices whether the trace proves the defect even without a failure
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
@@ -220,7 +221,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       long nanos = Instant.parse(run.info().origin().startedAt()).until(line).toNanos();
       long after = NANOSECONDS.toSeconds(one.anomaly().shownNanos() - nanos);
       return traceSeconds == null
-          ? run.timeline().during(Disruption.OUT_OF_SERVICE).overlaps(nanos, nanos)
+          ? after <= 0 && run.timeline().during(Disruption.OUT_OF_SERVICE).overlaps(nanos, nanos)
           : Math.min(0, traceSeconds) <= after && after <= Math.max(0, traceSeconds);
     }
 

@@ -348,7 +348,7 @@
       - anomalies: [never-delivered]
         match: [{stage: retry}, {stage: first-delivery}]
         most: 200
-        trace: '^(?<time>[\d-]{10} [\d:.]{8,12}) ERROR .*?revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
+        trace: '^(?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d{3})?) ERROR .*?revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
         fault: {effects: &refusing [ends-process, silences, cuts-network, deposes-leader, stops-writes, fills-disk, stalls-syncs, fails-syncs], hits: BROKER}
       - anomalies: [never-delivered] # Runs of earlier versions have kept the line without its time.
         match: [{stage: retry}, {stage: first-delivery}]

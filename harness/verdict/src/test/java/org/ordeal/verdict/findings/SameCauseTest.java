@@ -328,13 +328,13 @@ class SameCauseTest {
 
   /**
    * In the real run, this message was sent at 60 s, and the master refused its retry at 136 s with
-   * a full disk. The edits date all refusals to a time before the first fault, or take their dates
-   * away as earlier versions did.
+   * a full disk. The edits date all refusals to 120 s, between two faults, or take their dates away
+   * as earlier versions did.
    */
   @ParameterizedTest
   @CsvSource({
     "'', '', false",
-    "' 10:5\\d:\\d\\d', ' 10:50:05', true",
+    "' 10:5\\d:\\d\\d', ' 10:50:52', true",
     "'\"2027[^\"]*?, revive', '\"revive', true"
   })
   void shouldKnowAnOldPopOnlyIfItsRetryWasRefusedInAnOutage(String from, String to, boolean isNew)
@@ -344,6 +344,24 @@ class SameCauseTest {
     Files.writeString(evidence, Files.readString(evidence).replaceAll(from, to));
 
     assertThat(newMessages(judge(directory)).contains("11#0~many-keys")).isEqualTo(isNew);
+  }
+
+  /**
+   * In the real run, the retry of this message was refused at 140 s, and came at 145 s
+   * nevertheless. The edit lets the consumer give it back again, so the retry that is missing was
+   * never refused.
+   */
+  @Test
+  void shouldLetARefusedRetryExplainNoLaterRetry() throws IOException {
+    Results results =
+        edited(
+            "late-retries",
+            line ->
+                line.startsWith("{\"index\":9107,")
+                    ? line.replace("\"ok\"", "\"fail\"").replace("}", ",\"error\":\"given back\"}")
+                    : line);
+
+    assertThat(newMessages(results)).containsExactly("10#5");
   }
 
   /** A real run, with three changes: an old timer, a delay level, and a log without the drop. */
