@@ -83,10 +83,11 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
   /** An area that the policy names is demanded even where it cannot be run. */
   private Map<String, ConformanceCase> cases(BuildResults build) {
     ConformanceSuite suite = ConformanceSuite.of(areas).without(except);
-    if (!areas.contains(ConformanceCase.NAMESERVER)) {
-      suite = suite.answeredBy(build.build().system());
+    String system = build.build().system();
+    if (!system.equals(Gate.ANY_SYSTEM)) {
+      suite = areas.contains(ConformanceCase.NAMESERVER) ? suite : suite.answeredBy(system);
+      suite = areas.isEmpty() ? suite.possibleFor(system, true) : suite;
     }
-    suite = areas.isEmpty() ? suite.possibleFor(build.build().system(), true) : suite;
     return Maps.uniqueIndex(suite.cases(), ConformanceCase::id);
   }
 
