@@ -103,10 +103,23 @@ class BadInputTest {
         .as(err.toString())
         .isZero();
     assertThat(out.toString()).contains("--system rocketmq:4.9.4");
+    assertThat(store.resolve("policy"))
+        .content()
+        .contains("registerNameServerPeriod")
+        .doesNotContain("registration after");
 
     Files.writeString(file, service.formatted("shop/rocketmq:stable"));
     assertThat(ordeal("test", file.toString(), "--dry-run")).isEqualTo(64);
     assertThat(err.toString()).contains("does not tell its release");
+  }
+
+  @Test
+  void shouldCloseTheGateIfNeitherAnOptionNorARunNamesTheBuild() {
+    String policy = "--policy=" + store.resolve("policy");
+    assertThat(ordeal("gate", "--init", "--system=5.5.1", policy)).isZero();
+
+    assertThat(ordeal("gate", policy, "--store=" + store)).as(err.toString()).isEqualTo(1);
+    assertThat(out.toString()).contains("This build has no result for it.");
   }
 
   /** A run without faults would pass, and say nothing about the sentence before it. */

@@ -81,11 +81,9 @@ public final class LikeOption {
     SystemTraits system = Systems.traits(tested.system);
     Map<String, String> untuned = new TreeMap<>();
     Stream.of(HarnessSetting.values())
-        .filter(
-            row ->
-                row.kind() == NodeKind.BROKER
-                    && row.need() == Need.TUNING
-                    && system.lineage() == Lineage.APACHE)
+        .filter(row -> row.kind() == NodeKind.BROKER && row.need() == Need.TUNING)
+        // A key with a blank describes what the harness does, and is no property.
+        .filter(row -> system.lineage() == Lineage.APACHE && !row.key().contains(" "))
         .forEach(row -> untuned.putAll(row.apacheDefaults()));
     ClusterSpec cluster =
         new NodeSettings(servers, system, untuned).cluster(0, JvmProfile.LIGHT_LOAD);
