@@ -2,6 +2,7 @@ package org.ordeal.faults.process;
 
 import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
 
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,8 @@ public final class TransferFault extends GroupFault {
           awaitLeader(successor);
         } catch (FaultException refused) {
           log.add(leader.name(), String.valueOf(refused.getMessage()));
+          // No answer is no refusal: DLedger never answers if the successor was slow to take over.
+          accepted |= refused.getCause() instanceof SocketTimeoutException;
           environment.sleep(Duration.ofSeconds(1));
         }
         leader = recoveredLeaderOf(environment, successor);

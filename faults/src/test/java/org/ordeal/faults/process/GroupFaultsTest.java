@@ -3,6 +3,7 @@ package org.ordeal.faults.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -78,6 +79,17 @@ class GroupFaultsTest {
     assertThat(transfer.tookEffect()).isFalse();
     assertThat(transfer.displaced()).containsExactly("n0");
     assertThat(group.leader).isEqualTo("n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, n2, true", "true, n0, false"})
+  void shouldJudgeAnUnansweredTransferByWhoLeads(boolean frozen, String leads, boolean took)
+      throws Exception {
+    group.answers = false;
+    group.nodes.getLast().frozen = frozen;
+
+    assertThat(inject(new TransferFault()).tookEffect()).isEqualTo(took);
+    assertThat(group.leader).isEqualTo(leads);
   }
 
   @Test
@@ -212,9 +224,14 @@ class GroupFaultsTest {
     private boolean leaderlessAfterAdding;
     private boolean silentAfterRemoval;
     private int refusals;
+    private boolean answers = true;
 
     @Override
     public void transferLeadership(PlannedNode from, PlannedNode successor) throws FaultException {
+      if (!answers) {
+        leader = nodes.getLast().frozen ? leader : successor.name();
+        throw new FaultException("No answer.", new SocketTimeoutException());
+      }
       if (nodes.getLast().frozen) {
         leaderless = stuckAfterVainHandOver;
         return;
