@@ -4,8 +4,8 @@
  * <p>A <em>fault</em> ({@link org.ordeal.faults.Fault}) is a way to break things: {@code kill},
  * {@code partition}. It has a name, a set of <em>targets</em> (whom it may hit: {@code leader},
  * {@code minority}; or in what shape: {@code one-way}, {@code halves}) and <em>attributes</em> (how
- * hard: latency in milliseconds). FaultRegistry are found by {@link java.util.ServiceLoader}, so
- * one can be added from another jar.
+ * hard: latency in milliseconds). Faults are found by {@link java.util.ServiceLoader}, so one can
+ * be added from another jar.
  *
  * <p>A fault acts on an {@link org.ordeal.faults.FaultEnvironment}: the <em>nodes</em> of a cluster
  * ({@link org.ordeal.faults.TargetNode}) and the <em>links</em> between them ({@link

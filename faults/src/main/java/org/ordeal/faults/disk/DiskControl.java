@@ -31,7 +31,7 @@ import org.ordeal.faults.disk.control.ControlSecret;
  * GET    /disks/D/toxics                 POST   /disks/D/toxics
  * GET    /disks/D/toxics/T  (evidence)   DELETE /disks/D/toxics/T (evidence)
  * GET    /disks/D/statistics             GET    /disks/D/evidence (removed toxics too)
- * POST   /disks/D/sync                   POST   /disks/D/heal
+ * POST   /disks/D/sync
  * POST   /disks/D/snapshots              POST   /disks/D/corruptions
  * POST   /disks/D/record                 POST   /disks/D/marks    DELETE /disks/D/record
  * POST   /power-loss                     POST   /reset            POST   /shutdown
@@ -101,11 +101,6 @@ public class DiskControl implements AutoCloseable {
   /** Returns the evidence of each fault since the mount, removed ones included, oldest first. */
   public List<ToxicEvidence> evidence(String disk) throws DiskException {
     return List.of(read(call("GET", at(disk) + "/evidence", null), ToxicEvidence[].class));
-  }
-
-  /** Removes every fault of a disk; says what each did. */
-  public List<ToxicEvidence> heal(String disk) throws DiskException {
-    return List.of(read(call("POST", at(disk) + "/heal", null), ToxicEvidence[].class));
   }
 
   /**

@@ -410,7 +410,7 @@ class FaultDiskIT {
     await().until(() -> control.evidence(options.name(), "slow").waiting() == 1);
     PowerLossReport report = control.powerLoss(PowerLoss.of(List.of(options.name())));
     assertThat(report.disks().getFirst().requestsInFlight()).isEqualTo(1);
-    control.heal(options.name());
+    control.removeToxic(options.name(), "slow");
     writer.join();
     assertThat(failures).hasSize(1);
     assertThat(Files.readString(file)).isEqualTo("before");
@@ -426,7 +426,8 @@ class FaultDiskIT {
     long began = System.nanoTime();
     write(mount.resolve("f"), "x".repeat(100_000), true);
     assertThat(System.nanoTime() - began).isGreaterThan(Duration.ofMillis(120).toNanos());
-    for (ToxicEvidence evidence : control.heal(options.name())) {
+    for (String toxic : List.of("stall", "slow")) {
+      ToxicEvidence evidence = control.removeToxic(options.name(), toxic);
       assertThat(evidence.hits()).as("%s", evidence).isPositive();
       assertThat(evidence.removedNanos()).isNotNull();
     }
@@ -541,7 +542,7 @@ class FaultDiskIT {
         .hasMessageContaining("No space left");
     Files.delete(mount.resolve("new"));
     write(mount.resolve("empty"), "what was removed made room", true);
-    ToxicEvidence evidence = control.heal(options.name()).getFirst();
+    ToxicEvidence evidence = control.removeToxic(options.name(), "full");
     assertThat(evidence.hits()).isPositive();
     assertThat(evidence.mappedWithoutSpace()).isZero();
     write(mount.resolve("new2"), "fits again", true);

@@ -178,7 +178,6 @@ public final class DiskServer implements AutoCloseable {
       }
       case "GET statistics" -> disk.statistics();
       case "GET evidence" -> disk.toxics().evidence();
-      case "POST heal" -> disk.toxics().heal();
       case "POST sync" -> {
         disk.syncAll();
         yield DONE;

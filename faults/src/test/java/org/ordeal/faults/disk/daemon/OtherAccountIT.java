@@ -38,7 +38,6 @@ class OtherAccountIT {
           Map.entry("GET /disks/d/statistics", ""),
           Map.entry("GET /disks/d/evidence", ""),
           Map.entry("POST /disks/d/sync", ""),
-          Map.entry("POST /disks/d/heal", ""),
           Map.entry("POST /disks/d/snapshots", "{\"path\":\"**\"}"),
           Map.entry(
               "POST /disks/d/corruptions", "{\"type\":\"truncate\",\"path\":\"**\",\"bytes\":1}"),
