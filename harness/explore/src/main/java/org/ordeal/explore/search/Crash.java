@@ -20,12 +20,14 @@ import org.ordeal.explore.results.Timeline.Lane;
 import org.ordeal.explore.results.Timeline.Sign;
 import org.ordeal.explore.results.Timeline.Tick;
 import org.ordeal.explore.search.Image.MissingWrite;
+import org.ordeal.faults.disk.FileClass;
 import org.ordeal.faults.disk.crash.CrashImage;
 import org.ordeal.faults.disk.crash.CrashPoint;
 import org.ordeal.faults.disk.crash.DiskEvent;
 import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
+import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 import org.ordeal.verdict.findings.ImageEvidence;
@@ -36,6 +38,7 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   private static final int MAX_TOLD = 12;
   private static final int MAX_DRAWN = 3;
   private static final int EVENTS_BEFORE = 12;
+  private static final int ENTRY_BYTES = 20;
 
   @Override
   public void writeTo(Path directory) throws IOException {
@@ -136,18 +139,25 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     // A tear that has written none of its page's data is a plain loss.
     CrashImage untorn = point.losing(losses().stream().map(MissingWrite::write).toList());
     boolean same = point.store(untorn).hash() == point.store(image).hash();
-    return point.describe(same ? untorn : with(losses()).image);
+    List<LostWrite> lost = new ArrayList<>(point.describe(same ? untorn : with(losses()).image));
+    // The kernel hands over an entry that crosses a page in two writes; a crash can come between.
+    recording.events().subList(0, image.point()).reversed().stream()
+        .filter(e -> e.kind() == EventType.WRITE && recording.classOf(e.path()) == FileClass.QUEUE)
+        .findFirst()
+        .filter(e -> e.length() < ENTRY_BYTES && (e.offset() + e.length()) % Page.BYTES == 0)
+        .map(e -> new LostWrite(e.path(), WriteDamage.TORN_TAIL, e.path() + " has a torn entry"))
+        .ifPresent(lost::add);
+    return lost;
   }
 
   @Override
   public ImageEvidence evidence() {
-    List<LostWrite> writes = new ArrayList<>(described());
+    List<LostWrite> writes = described();
     losses().stream()
         .map(loss -> point.writes().get(loss.write()))
         .filter(this::wasSkipped)
-        .forEach(
-            w ->
-                writes.add(new LostWrite(w.path(), WriteDamage.SKIPPED_BY_FLUSH, w.description())));
+        .map(w -> new LostWrite(w.path(), WriteDamage.SKIPPED_BY_FLUSH, w.description()))
+        .forEach(writes::add);
     if (recording.first != null) {
       writes.addAll(recording.first.evidence().writes());
     }
@@ -208,10 +218,8 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   private Timeline timeline(int affected) {
     List<UnsyncedWrite> drawn =
         losses().stream().limit(MAX_DRAWN).map(loss -> point.writes().get(loss.write())).toList();
-    int earliest = affected >= 0 ? affected : image.point();
-    for (UnsyncedWrite write : drawn) {
-      earliest = Math.min(earliest, write.event());
-    }
+    int latest = affected >= 0 ? affected : image.point();
+    int earliest = drawn.stream().map(UnsyncedWrite::event).reduce(latest, Math::min);
     int from = Math.max(0, earliest - EVENTS_BEFORE);
     List<Lane> rows = new ArrayList<>();
     for (UnsyncedWrite write : drawn) {
