@@ -2283,7 +2283,7 @@
   analysis:
     effect: After a power loss, acknowledged messages are in the commit log and in no queue, also with SYNC_FLUSH. The queue and then the commit log must both have begun a new file just before a checkpoint.
     cause: "`FlushConsumeQueueService` calls `doFlush(1)`, which syncs at most one file of each queue and then advances the checkpoint over all entries. Recovery starts behind the entries of the new file."
-    seen: Seen in two explorations, with small files; it depends on the timing of the recorded load.
+    seen: Seen in two explorations, with small files; it depends on the timing of the recorded load. Also seen in one run with controllers, where a slave left 9 timers out of their queue. Runs have no signature for it, so it is "New" there.
     command: ordeal explore --system rocketmq:5.5.1 --flush sync --time 10s --seed 1
     diagram: |
       Broker->>Queue: entries, into a new file
@@ -2294,7 +2294,7 @@
       title: 检查点覆盖了尚未刷盘的队列文件
       effect: 断电后，已确认的消息仍在 CommitLog 中，却不在任何队列里，SYNC_FLUSH 也不例外。前提是队列和 CommitLog 恰好在检查点之前先后切换到新文件。
       cause: "`FlushConsumeQueueService` 调用 `doFlush(1)`，每个队列最多只刷一个文件，随后却把检查点推进到所有条目之后。恢复从新文件的条目之后开始。"
-      seen: 在两次使用小文件的探索中出现；是否出现取决于所录负载的时序。
+      seen: 在两次使用小文件的探索中出现；是否出现取决于所录负载的时序。也在一次 Controller 模式的运行中出现，一个 Slave 的队列缺少 9 条定时消息。运行没有针对它的特征规则，因此在运行中显示为 "New"。
       remedy: 尚无已知对策。文件越大，切换越少。
       needs: 队列和 CommitLog 都刚切换到新文件就断电。
       guarantee: *crash-zh
