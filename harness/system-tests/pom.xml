@@ -98,6 +98,10 @@
       <!-- The gate is a command and no test, so no switch for tests can skip it or ignore its failure.
            .mvn/jvm.config hides the stack trace that the plugin prints for a closed gate. -->
       <id>chaos</id>
+      <properties>
+        <!-- Select a toolchain even if Maven runs on a fitting JDK, or 'java' is taken from the PATH. -->
+        <toolchain.jdk.mode>Never</toolchain.jdk.mode>
+      </properties>
       <build>
         <plugins>
           <plugin>
