@@ -108,7 +108,11 @@ class StorageFaultsTest {
       })
   void shouldRefuseAttributesThatMeanNothing(
       String fault, String attribute, String value, String message) {
-    Fault refusing = FaultRegistry.named(fault).orElseThrow();
+    Fault refusing =
+        FaultRegistry.all().stream()
+            .filter(one -> one.name().equals(fault))
+            .findFirst()
+            .orElseThrow();
     assertThatThrownBy(() -> refusing.complete(Map.of(attribute, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageMatching("(?s).*" + message + ".*");

@@ -76,7 +76,9 @@ class NodeFaultsIT {
 
   private Injection inject(String fault, Map<String, Object> attributes, String node)
       throws FaultException, InterruptedException {
-    return FaultRegistry.named(fault)
+    return FaultRegistry.all().stream()
+        .filter(one -> one.name().equals(fault))
+        .findFirst()
         .orElseThrow()
         .inject(
             cluster,

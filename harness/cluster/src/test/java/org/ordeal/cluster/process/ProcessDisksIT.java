@@ -86,7 +86,9 @@ class ProcessDisksIT {
       Files.writeString(store.resolve("gone"), "not synced");
 
       Injection cut =
-          FaultRegistry.named("power-loss")
+          FaultRegistry.all().stream()
+              .filter(one -> one.name().equals("power-loss"))
+              .findFirst()
               .orElseThrow()
               .inject(
                   cluster,
