@@ -55,6 +55,17 @@ public final class RoleTimeline {
     return Collections.unmodifiableList(takeOvers);
   }
 
+  /**
+   * Returns whether a node has lost the last change of leader before a time. If one poll sees two
+   * leaders, their order is arbitrary, so the one that follows afterwards has lost too.
+   */
+  public boolean wasReplaced(String node, long nanos) {
+    boolean follows = hit(node, nanos).role() == NodeRole.FOLLOWER;
+    var last = takeOvers.stream().filter(one -> one.nanos < nanos).reduce((first, later) -> later);
+    return last.stream()
+        .anyMatch(one -> one.former.equals(node) || (follows && one.next.equals(node)));
+  }
+
   /** Returns the different sizes of some groups, smallest first. */
   public List<Integer> sizes(Collection<String> names) {
     return names.stream()

@@ -20,6 +20,12 @@ class RoleTimelineTest {
     roles.take(new RoleChanged(node, "g0", role, OptionalLong.empty()), ++nanos);
   }
 
+  private void reportsAll(String polls) {
+    for (String poll : polls.split(" ", -1)) {
+      reports(poll.substring(0, 2), BrokerRole.valueOf(poll.substring(3)));
+    }
+  }
+
   @Test
   void shouldSeeTheTakeOverOfANodeThatOnceClaimedToLeadInVain() {
     reports("n1", BrokerRole.LEADER);
@@ -28,6 +34,25 @@ class RoleTimelineTest {
     reports("n0", BrokerRole.LEADER);
 
     assertThat(roles.takeOvers()).endsWith(new TakeOver(4, "g0", "n1", "n0"));
+  }
+
+  /** The first row is from a DLedger group of 5.5.1, whose n1 led for a second after a restart. */
+  @ParameterizedTest
+  @CsvSource({
+    "n1:LEADER n1:FOLLOWER n0:LEADER n1:LEADER n1:FOLLOWER, true",
+    "n1:LEADER n1:FOLLOWER n1:LEADER n0:LEADER n1:FOLLOWER, true",
+    "n2:LEADER n2:FOLLOWER n0:LEADER n1:LEADER n1:FOLLOWER, true",
+    "n1:LEADER n0:LEADER, true",
+    "n0:LEADER n1:LEADER, false",
+    "n0:LEADER n1:LEADER n1:NO_ANSWER, false",
+    "n1:FOLLOWER n2:LEADER n0:LEADER, false",
+    "n1:LEADER n0:LEADER n1:FOLLOWER n2:LEADER, false",
+    "n1:LEADER n1:FOLLOWER, false"
+  })
+  void shouldKnowTheReplacedLeaderInEitherOrderOfOnePoll(String polls, boolean replaced) {
+    reportsAll(polls);
+
+    assertThat(roles.wasReplaced("n1", nanos + 1)).isEqualTo(replaced);
   }
 
   @ParameterizedTest
@@ -40,9 +65,7 @@ class RoleTimelineTest {
     "n0:NO_ANSWER, UNKNOWN"
   })
   void shouldLetASilentBrokerKeepItsRoleUntilALeaderChanges(String polls, NodeRole role) {
-    for (String poll : polls.split(" ", -1)) {
-      reports(poll.substring(0, 2), BrokerRole.valueOf(poll.substring(3)));
-    }
+    reportsAll(polls);
 
     assertThat(roles.hitByFault("n0", nanos + 1).role()).isEqualTo(role);
   }

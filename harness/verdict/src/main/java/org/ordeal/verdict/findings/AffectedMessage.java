@@ -53,11 +53,8 @@ public enum AffectedMessage {
       case NEWEST -> one.isIn(LogPart.NEWEST) || !one.facts().containsKey(Aspect.LOG_PART);
       case SHADOWED -> one.isIn(LogPart.SHADOWED);
       case ON_FORMER_LEADER ->
-          run.timeline().roles().takeOvers().stream()
-              .filter(takeOver -> takeOver.nanos() < one.fromNanos())
-              .reduce((_, later) -> later)
-              .filter(last -> last.former().equals(one.anomaly().operations().getFirst().node()))
-              .isPresent();
+          Stream.ofNullable(one.anomaly().operations().getFirst().node())
+              .anyMatch(node -> run.timeline().roles().wasReplaced(node, one.fromNanos()));
       case HELD -> one.facts().getOrDefault(Aspect.MESSAGE_KIND, "").matches("delay|transaction");
       case TORN_ENTRY -> Stream.ofNullable(details.offset()).anyMatch(at -> isTorn(at, run.info()));
       case TIMER -> isTimer(details, run.info());
