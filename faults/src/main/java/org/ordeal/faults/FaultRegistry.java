@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 
 import com.google.common.collect.ImmutableList;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** The faults that this class path offers. */
@@ -14,5 +15,9 @@ public final class FaultRegistry {
   /** Every fault, by name. */
   public static List<Fault> all() {
     return ImmutableList.sortedCopyOf(comparing(Fault::name), ServiceLoader.load(Fault.class));
+  }
+
+  public static Optional<Fault> named(String name) {
+    return all().stream().filter(fault -> fault.name().equals(name)).findFirst();
   }
 }

@@ -52,12 +52,7 @@ class BuiltInTraitsTest {
   void shouldDropDataOnlyWhereSyncsFailOrTheDiskIsReplaced(
       String fault, String attribute, String value, String after, boolean drops, boolean kills) {
     Map<String, Object> attributes = Map.of(attribute, value, "after", after);
-    FaultTraits traits =
-        FaultRegistry.all().stream()
-            .filter(one -> one.name().equals(fault))
-            .findFirst()
-            .orElseThrow()
-            .traits(attributes);
+    FaultTraits traits = FaultRegistry.named(fault).orElseThrow().traits(attributes);
 
     assertThat(traits.dropsUnsynced()).isEqualTo(drops);
     assertThat(traits.has(Trait.ENDS_PROCESS)).isEqualTo(kills);
@@ -67,11 +62,7 @@ class BuiltInTraitsTest {
   @ParameterizedTest
   @CsvSource({"fsync, Syncs", "write, Writes", "read, Reads"})
   void shouldNameTheOperationsThatFailed(String operation, String word) {
-    Fault fault =
-        FaultRegistry.all().stream()
-            .filter(one -> one.name().equals("disk-error"))
-            .findFirst()
-            .orElseThrow();
+    Fault fault = FaultRegistry.named("disk-error").orElseThrow();
 
     assertThat(fault.traits(Map.of("operation", operation)).wording())
         .startsWith(word + " of the disk");

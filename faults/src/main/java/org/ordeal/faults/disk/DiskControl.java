@@ -34,7 +34,7 @@ import org.ordeal.faults.disk.control.ControlSecret;
  * POST   /disks/D/sync
  * POST   /disks/D/snapshots              POST   /disks/D/corruptions
  * POST   /disks/D/record                 POST   /disks/D/marks    DELETE /disks/D/record
- * POST   /power-loss                     POST   /reset            POST   /shutdown
+ * POST   /power-loss                     POST   /shutdown
  * </pre>
  *
  * <p>Every request carries the daemon's {@linkplain org.ordeal.faults.disk.control.ControlSecret

@@ -108,11 +108,7 @@ class StorageFaultsTest {
       })
   void shouldRefuseAttributesThatMeanNothing(
       String fault, String attribute, String value, String message) {
-    Fault refusing =
-        FaultRegistry.all().stream()
-            .filter(one -> one.name().equals(fault))
-            .findFirst()
-            .orElseThrow();
+    Fault refusing = FaultRegistry.named(fault).orElseThrow();
     assertThatThrownBy(() -> refusing.complete(Map.of(attribute, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageMatching("(?s).*" + message + ".*");

@@ -141,7 +141,6 @@ public final class DiskServer implements AutoCloseable {
       case "GET disks" -> service.list();
       case "POST disks" -> service.create(options(body(exchange)));
       case "POST power-loss" -> service.cut(json.treeToValue(body(exchange), PowerLoss.class));
-      case "POST reset" -> service.healAll();
       case "POST shutdown" -> {
         service.close();
         yield DONE;

@@ -14,7 +14,6 @@ import org.ordeal.faults.disk.DiskInfo;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
-import org.ordeal.faults.disk.ToxicEvidence;
 import org.ordeal.faults.disk.volume.Damage.DamageResult;
 import org.ordeal.faults.disk.volume.PowerCut;
 import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
@@ -66,10 +65,6 @@ final class DiskService {
           "There is no disk " + name + "; there are " + disks.keySet() + ".");
     }
     return disk;
-  }
-
-  synchronized List<ToxicEvidence> healAll() {
-    return disks.values().stream().flatMap(disk -> disk.toxics().heal().stream()).toList();
   }
 
   synchronized PowerLossReport cut(PowerLoss spec) throws IOException {

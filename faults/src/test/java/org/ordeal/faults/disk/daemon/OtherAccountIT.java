@@ -42,7 +42,6 @@ class OtherAccountIT {
           Map.entry(
               "POST /disks/d/corruptions", "{\"type\":\"truncate\",\"path\":\"**\",\"bytes\":1}"),
           Map.entry("POST /power-loss", "{\"disks\":[\"d\"]}"),
-          Map.entry("POST /reset", ""),
           Map.entry("POST /shutdown", ""));
 
   @TempDir Path directory;

@@ -40,8 +40,10 @@ class DiskServerAccessTest {
   @Test
   void shouldServeWhoeverKnowsTheSecret() throws IOException {
     assertThat(status("GET", "/disks", host, secret)).isEqualTo(200);
-    assertThat(status("POST", "/reset", host, secret, JSON)).isEqualTo(200);
-    assertThat(status("POST", "/reset", host, secret, JSON + "; charset=utf-8")).isEqualTo(200);
+    // Only an admitted request learns that the disk does not exist.
+    assertThat(status("POST", "/disks/d/sync", host, secret, JSON)).isEqualTo(404);
+    assertThat(status("POST", "/disks/d/sync", host, secret, JSON + "; charset=utf-8"))
+        .isEqualTo(404);
   }
 
   @Test
@@ -63,9 +65,9 @@ class DiskServerAccessTest {
 
   @Test
   void shouldRefuseWebPages() throws IOException {
-    assertThat(status("POST", "/reset", host, secret, JSON, "Origin: http://localhost"))
+    assertThat(status("POST", "/disks/d/sync", host, secret, JSON, "Origin: http://localhost"))
         .isEqualTo(403);
-    assertThat(status("POST", "/reset", host, secret, JSON, "Origin: null")).isEqualTo(403);
+    assertThat(status("POST", "/disks/d/sync", host, secret, JSON, "Origin: null")).isEqualTo(403);
   }
 
   /** Content types that a form can post without asking the browser's leave. */

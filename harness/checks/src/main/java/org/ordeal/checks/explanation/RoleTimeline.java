@@ -56,8 +56,8 @@ public final class RoleTimeline {
   }
 
   /**
-   * Returns whether a node has lost the last change of leader before a time. If one poll sees two
-   * leaders, their order is arbitrary, so the one that follows afterwards has lost too.
+   * Returns whether a node was the former leader in the last take-over before a time, or was the
+   * new leader and is a follower again. One poll can see two leaders, in either order.
    */
   public boolean wasReplaced(String node, long nanos) {
     boolean follows = hit(node, nanos).role() == NodeRole.FOLLOWER;

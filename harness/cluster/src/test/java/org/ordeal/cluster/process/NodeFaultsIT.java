@@ -76,9 +76,7 @@ class NodeFaultsIT {
 
   private Injection inject(String fault, Map<String, Object> attributes, String node)
       throws FaultException, InterruptedException {
-    return FaultRegistry.all().stream()
-        .filter(one -> one.name().equals(fault))
-        .findFirst()
+    return FaultRegistry.named(fault)
         .orElseThrow()
         .inject(
             cluster,

@@ -92,11 +92,7 @@ class ProcessClusterIT {
   private Injection inject(
       String fault, String target, Map<String, Object> attributes, String... nodes)
       throws FaultException, InterruptedException {
-    Fault named =
-        FaultRegistry.all().stream()
-            .filter(one -> one.name().equals(fault))
-            .findFirst()
-            .orElseThrow();
+    Fault named = FaultRegistry.named(fault).orElseThrow();
     return named.inject(
         cluster,
         new InjectionRequest(

@@ -86,9 +86,7 @@ class ProcessDisksIT {
       Files.writeString(store.resolve("gone"), "not synced");
 
       Injection cut =
-          FaultRegistry.all().stream()
-              .filter(one -> one.name().equals("power-loss"))
-              .findFirst()
+          FaultRegistry.named("power-loss")
               .orElseThrow()
               .inject(
                   cluster,

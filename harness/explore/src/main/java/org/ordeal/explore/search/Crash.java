@@ -38,6 +38,8 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   private static final int MAX_TOLD = 12;
   private static final int MAX_DRAWN = 3;
   private static final int EVENTS_BEFORE = 12;
+
+  /** The size of an entry of a consume queue. */
   private static final int ENTRY_BYTES = 20;
 
   @Override
@@ -135,6 +137,7 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
             image.torn().stream().filter(tear -> torn.contains(tear.write())).toList()));
   }
 
+  /** Returns a new list of its lost writes, and of a queue's entry that the crash has cut. */
   private List<LostWrite> described() {
     // A tear that has written none of its page's data is a plain loss.
     CrashImage untorn = point.losing(losses().stream().map(MissingWrite::write).toList());
