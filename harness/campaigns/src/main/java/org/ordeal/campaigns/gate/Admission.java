@@ -213,14 +213,16 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
       List<String> against =
           objections(defects, id -> harm(id, failed, true), id -> harm(id, failed, false));
       // Known defects must not hide the failure that closes the gate.
-      String unknown =
+      String told =
           failed.stream()
-              .filter(group -> group.known() == null)
+              .filter(group -> group.known() == null || !defects.contains(""))
               .map(FailureGroup::message)
               .distinct()
               .collect(joining(" "));
       String message =
-          "Crash images show a failure: " + (unknown.isEmpty() ? explored.reason() : unknown);
+          against.isEmpty()
+              ? "Crash images show only accepted failures."
+              : "Crash images show a failure: " + told;
       ruleResults.add(
           decision(new RuleResult(0, Status.KNOWN, message, path.toString()), defects, against));
     }

@@ -220,7 +220,7 @@ record TransitionRule(GuaranteeRule base, String from, String fromDigest) implem
     }
     int all = columns.size() * Feature.values().length;
     List<String> lines = new ArrayList<>();
-    lines.add("%d of %d pairs count.".formatted(all - holes.size(), all));
+    lines.add("Tested with work pending: %d of %d pairs.".formatted(all - holes.size(), all));
     lines.add("Settings: " + Secrets.hidden(base.spec().cluster().properties()).entrySet());
     kinds.forEach(hole -> lines.add(mark.apply(hole) + ": " + hole.reason));
     return new SummarySection("Pairs of " + scope().id(), SectionStyle.LIST, lines, table);

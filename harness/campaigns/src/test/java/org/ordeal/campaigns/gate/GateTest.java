@@ -161,7 +161,12 @@ class GateTest {
         loss,
         group(AnomalyKind.HANGS, Confirmation.NOT_CONFIRMED, null));
     assertThat(refusals(known)).isEmpty();
-    assertThat(refusals(known.replace(", messages: 1", ""))).hasSize(1);
+    assertThat(decide(known).ruleResults())
+        .anyMatch(
+            one -> one.message().endsWith("only accepted failures. Known: dledger-unsynced."));
+    assertThat(refusals(known.replace(", messages: 1", "")))
+        .singleElement()
+        .matches(one -> one.message().contains("an acknowledged message is lost"));
 
     var three =
         new ImageAnomaly(AnomalyKind.LOST, false, "", -1, AnomalyDetails.NONE.with("count", 3));
