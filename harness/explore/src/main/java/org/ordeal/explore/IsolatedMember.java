@@ -31,7 +31,7 @@ public final class IsolatedMember {
   public static final Map<String, String> SMALL_STORE =
       Map.ofEntries(
           Map.entry("mappedFileSizeCommitLog", Integer.toString(RecordedLoad.LOG_FILE_BYTES)),
-          Map.entry("mappedFileSizeConsumeQueue", "6000"),
+          Map.entry("mappedFileSizeConsumeQueue", Integer.toString(RecordedLoad.QUEUE_FILE_BYTES)),
           Map.entry("mappedFileSizeTimerLog", "65536"),
           Map.entry("maxHashSlotNum", "100"),
           Map.entry("maxIndexNum", "1500"),

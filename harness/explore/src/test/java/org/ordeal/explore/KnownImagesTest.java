@@ -42,13 +42,16 @@ class KnownImagesTest {
           """
           empty-dledger-file | DLEDGER | DOES_NOT_START | | {"exitCode":255} | | dledger-n0/index/000
           new | DLEDGER | DOES_NOT_START | | {"exitCode":255} | | abort.bak
-          dledger-unsynced | DLEDGER | LOST | commit-log | {} | LOST_BESIDE_WRITTEN dledger-n0/data/000 |
+          dledger-unsynced | DLEDGER | LOST | commit-log | {} | LOST dledger-n0/data/000 |
           dledger-unsynced | DLEDGER | NEVER_DELIVERED | commit-log | {} | LOST dledger-n0/data/131072 |
           new | SINGLE | LOST | commit-log | {} | LOST commitlog/000 |
           new | DLEDGER | LOST | | {} | |
           torn-queue-entry | DLEDGER | LOST | queue | {} | TORN_HEAD consumequeue/Explored/0/000 |
           new | SINGLE | LOST | queue | {} | LOST consumequeue/Explored/0/000 |
-          torn-queue-entry | SINGLE | SKIPPED_BY_TAG | queue | {} | LOST_BESIDE_WRITTEN consumequeue/Explored/0/000 |
+          torn-queue-entry | SINGLE | SKIPPED_BY_TAG | queue | {"damage":"torn-entry"} | LOST consumequeue/Explored/0/000 |
+          torn-queue-entry | SINGLE | SKIPPED_BY_TAG | | {"damage":"torn-entry"} | |
+          new | SINGLE | SKIPPED_BY_TAG | queue | {} | TORN_TAIL consumequeue/Explored/0/000 |
+          new | SINGLE | SKIPPED_BY_TAG | commit-log | {"damage":"torn-entry"} | LOST commitlog/000 |
           new | SINGLE | SKIPPED_BY_TAG | | {} | |
           stale-queue-entries | DLEDGER | NOT_SERVING | | {"observed":"absent"} | |
           new | SINGLE | NOT_SERVING | | {"observed":"absent"} | |

@@ -232,7 +232,7 @@ public final class CrashPoint {
         described.add(
             new LostWrite(
                 writes.get(write).path(),
-                neighbour.isPresent() ? WriteDamage.LOST_BESIDE_WRITTEN : WriteDamage.LOST,
+                WriteDamage.LOST,
                 subject(write, lost)
                     + " was lost"
                     + neighbour.map(", page %d was not"::formatted).orElse("")));

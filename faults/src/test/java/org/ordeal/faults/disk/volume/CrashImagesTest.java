@@ -297,7 +297,7 @@ class CrashImagesTest {
         .containsExactly(
             new LostWrite(
                 "queue",
-                WriteDamage.LOST_BESIDE_WRITTEN,
+                WriteDamage.LOST,
                 "a later write to page 1 of queue was lost, page 0 was not"));
     assertThat(point.lost(point.losing(List.of(2)))).containsExactly(2, 3);
     ObjectMapper json = new ObjectMapper();

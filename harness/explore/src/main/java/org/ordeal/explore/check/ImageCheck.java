@@ -1,10 +1,13 @@
 package org.ordeal.explore.check;
 
+import static org.ordeal.explore.check.RecordedLoad.QUEUE_FILE_BYTES;
 import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
 import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 import static org.ordeal.history.Obligations.ObligationState.UNTESTED;
 import static org.ordeal.history.Obligations.ObligationState.VIOLATED;
 import static org.ordeal.history.Obligations.ObligationState.WAIVED;
+import static org.ordeal.history.anomaly.DamageKind.TORN_ENTRY;
+import static org.ordeal.verdict.findings.AffectedMessage.isTorn;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -481,7 +484,12 @@ public final class ImageCheck {
     private void breach(LedgerEntry entry, AnomalyKind kind, boolean waived, String example) {
       ObligationState state = waived ? WAIVED : VIOLATED;
       count(entry, ledger.untested().contains(kind) ? UNTESTED : state, kind.id());
-      AnomalyDetails details = AnomalyDetails.of(entry.request().name());
+      // Skips that a torn entry can explain are counted apart, so that they hide no other skip.
+      boolean torn =
+          kind == AnomalyKind.SKIPPED_BY_TAG
+              && isTorn(entry.receipt().offset(), guarantee.member(), QUEUE_FILE_BYTES);
+      AnomalyDetails details =
+          AnomalyDetails.of(entry.request().name()).with("damage", torn ? TORN_ENTRY : null);
       ImageAnomaly anomaly = new ImageAnomaly(kind, waived, example, entry.acknowledged(), details);
       anomalies.replaceAll(first -> first.resembles(anomaly) ? first.again() : first);
       add(anomaly);

@@ -32,6 +32,9 @@ public final class RecordedLoad {
   /** The size of a file of the commit log, in bytes. */
   public static final int LOG_FILE_BYTES = 65_536;
 
+  /** The size of a file of a queue, in bytes. */
+  public static final int QUEUE_FILE_BYTES = 6000;
+
   /** The number of plain messages for the busy queues. */
   public static final int SENDS = 480;
 

@@ -20,14 +20,12 @@ import org.ordeal.explore.results.Timeline.Lane;
 import org.ordeal.explore.results.Timeline.Sign;
 import org.ordeal.explore.results.Timeline.Tick;
 import org.ordeal.explore.search.Image.MissingWrite;
-import org.ordeal.faults.disk.FileClass;
 import org.ordeal.faults.disk.crash.CrashImage;
 import org.ordeal.faults.disk.crash.CrashPoint;
 import org.ordeal.faults.disk.crash.DiskEvent;
 import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
-import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 import org.ordeal.verdict.findings.ImageEvidence;
@@ -38,9 +36,6 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   private static final int MAX_TOLD = 12;
   private static final int MAX_DRAWN = 3;
   private static final int EVENTS_BEFORE = 12;
-
-  /** The size of an entry of a consume queue. */
-  private static final int ENTRY_BYTES = 20;
 
   @Override
   public void writeTo(Path directory) throws IOException {
@@ -137,25 +132,16 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
             image.torn().stream().filter(tear -> torn.contains(tear.write())).toList()));
   }
 
-  /** Returns a new list of its lost writes, and of a queue's entry that the crash has cut. */
   private List<LostWrite> described() {
     // A tear that has written none of its page's data is a plain loss.
     CrashImage untorn = point.losing(losses().stream().map(MissingWrite::write).toList());
     boolean same = point.store(untorn).hash() == point.store(image).hash();
-    List<LostWrite> lost = new ArrayList<>(point.describe(same ? untorn : with(losses()).image));
-    // The kernel hands over an entry that crosses a page in two writes; a crash can come between.
-    recording.events().subList(0, image.point()).reversed().stream()
-        .filter(e -> e.kind() == EventType.WRITE && recording.classOf(e.path()) == FileClass.QUEUE)
-        .findFirst()
-        .filter(e -> e.length() < ENTRY_BYTES && (e.offset() + e.length()) % Page.BYTES == 0)
-        .map(e -> new LostWrite(e.path(), WriteDamage.TORN_TAIL, e.path() + " has a torn entry"))
-        .ifPresent(lost::add);
-    return lost;
+    return point.describe(same ? untorn : with(losses()).image);
   }
 
   @Override
   public ImageEvidence evidence() {
-    List<LostWrite> writes = described();
+    List<LostWrite> writes = new ArrayList<>(described());
     losses().stream()
         .map(loss -> point.writes().get(loss.write()))
         .filter(this::wasSkipped)

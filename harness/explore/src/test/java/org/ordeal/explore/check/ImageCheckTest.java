@@ -18,6 +18,8 @@ import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.explore.check.Ledger.LedgerEntry;
 import org.ordeal.explore.check.Ledger.LoadRequest;
 import org.ordeal.explore.check.Ledger.RequestType;
@@ -79,6 +81,7 @@ class ImageCheckTest {
             new ArrayList<>());
     final Set<String> topics = new HashSet<>(Set.of(Ledger.TOPIC));
     boolean tags = true;
+    String skipped = "";
     boolean index = true;
     boolean writable = true;
     boolean halves = true;
@@ -129,6 +132,7 @@ class ImageCheckTest {
               all.stream()
                   .skip(from)
                   .filter(message -> tag.equals("*") || (tags && tag.equals(message.getTags())))
+                  .filter(one -> tag.equals("*") || !("m" + one.getQueueOffset()).matches(skipped))
                   .toList()),
           all.size());
     }
@@ -225,6 +229,38 @@ class ImageCheckTest {
     assertBroken(AnomalyKind.VANISHED, broker -> broker.topics.clear());
     assertBroken(AnomalyKind.GROUP_OFFSET_REGRESSION, broker -> broker.offset = 0);
     assertBroken(AnomalyKind.GROUP_OFFSET_REGRESSION, broker -> broker.offset = 8);
+  }
+
+  /** The entry at offset 25 has the bytes 500 to 519, so its tag begins a sector. */
+  @ParameterizedTest
+  @CsvSource({
+    "m25, 6000, torn-entry 1",
+    "m24, 6000, null 1",
+    "m2[3-6], 6000, null 3;torn-entry 1",
+    "m25, 400, null 1"
+  })
+  void shouldCountSkipsApartThatATornEntryExplains(String skipped, String fileBytes, String counts)
+      throws Exception {
+    FakeBroker broker = new FakeBroker();
+    broker.skipped = skipped;
+    List<LedgerEntry> all = new ArrayList<>(entries.subList(0, entries.size() - 1));
+    for (int offset = 2; offset < 30; offset++) {
+      LoadRequest send = new LoadRequest(RequestType.SEND, "m" + offset, 0, 50, offset);
+      all.add(entry(send, offset, 65 + offset));
+      broker.store(send);
+    }
+    var member =
+        new Configuration(
+            Topology.SINGLE, Flush.SYNC, Map.of("mappedFileSizeConsumeQueue", fileBytes));
+    var guarantee = new CrashGuarantee(member, REFERENCE, Requirement.DOCUMENTED);
+
+    ImageResult outcome =
+        new ImageCheck(new Ledger(all, Set.of()), guarantee).of(broker, KILL, Duration.ZERO, false);
+
+    assertThat(outcome.independent())
+        .allMatch(one -> one.kind() == AnomalyKind.SKIPPED_BY_TAG)
+        .map(one -> one.details().data().get("damage") + " " + one.count())
+        .containsExactlyInAnyOrder(counts.split(";"));
   }
 
   @Test

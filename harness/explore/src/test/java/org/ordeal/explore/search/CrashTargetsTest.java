@@ -16,8 +16,6 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Ledger.LedgerEntry;
 import org.ordeal.explore.check.Ledger.LoadRequest;
@@ -191,38 +189,6 @@ class CrashTargetsTest {
 
     assertThat(damage(acknowledged)).contains(WriteDamage.SKIPPED_BY_FLUSH);
     assertThat(damage(acknowledged - 2)).isNotEmpty().doesNotContain(WriteDamage.SKIPPED_BY_FLUSH);
-  }
-
-  /** The first row is a crash image of 5.5.1, in which a tag filter skipped the entry's message. */
-  @ParameterizedTest
-  @CsvSource({
-    "consumequeue, 4080, 16, 4096, 1, true",
-    "consumequeue, 4080, 16, 4096, 2, true", // another thread came between the parts
-    "consumequeue, 8180, 12, 8192, 1, true",
-    "consumequeue, 20460, 20, 20480, 1, false", // a whole entry ends with the page
-    "consumequeue, 4080, 16, 4096, 0, false",
-    "consumequeue, 4080, 16, 4096, 3, false",
-    "consumequeue, 4040, 20, 4060, 1, false",
-    "consumequeue, 4100, 20, 4120, 1, false",
-    "consumequeue, 0, 4096, 0, 1, false",
-    "commitlog, 4080, 16, 4096, 1, false"
-  })
-  void shouldNameTheRestOfAnEntryThatTheCrashHasCut(
-      String folder, long first, int bytes, long next, int events, boolean cut, @TempDir Path dir)
-      throws Exception {
-    TraceWriter disk = diskWith(folder, dir.resolve("entry"));
-    disk.add(new DiskOp.Make(2, "0", 3, 0100644, null));
-    disk.add(new DiskOp.SetAttributes(3, 65_536L));
-    disk.write(3, first, encoded("head").asSlice(0, bytes));
-    disk.add(new DiskOp.Mark("SEND m0"));
-    disk.write(3, next, encoded("tail").asSlice(0, 4));
-    disk.end();
-    var queue = new Recording(DiskRecord.read(dir.resolve("entry")), StoreLayout.ROCKETMQ, null);
-    CrashPoint point = queue.record.at(queue.events().size() - 3 + events);
-
-    assertThat(new Crash(queue, point, point.losing(List.of())).evidence().writes())
-        .map(LostWrite::damage)
-        .isEqualTo(cut ? List.of(WriteDamage.TORN_TAIL) : List.of());
   }
 
   private List<WriteDamage> damage(int at) {

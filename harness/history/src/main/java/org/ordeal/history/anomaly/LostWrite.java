@@ -14,8 +14,6 @@ public record LostWrite(String path, WriteDamage damage, String description) {
   public enum WriteDamage implements Labeled {
     /** All of it. */
     LOST,
-    /** All of a page, while an adjacent page was written in full. */
-    LOST_BESIDE_WRITTEN,
     /** The first sectors of a page. */
     TORN_HEAD,
     /** Only the last sectors of a page. */

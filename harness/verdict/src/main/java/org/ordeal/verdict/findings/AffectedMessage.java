@@ -11,6 +11,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.run.RunInfo;
 
 /** The kinds of message to which a defect can be limited. */
@@ -56,7 +57,9 @@ public enum AffectedMessage {
           Stream.ofNullable(one.anomaly().operations().getFirst().node())
               .anyMatch(node -> run.timeline().roles().wasReplaced(node, one.fromNanos()));
       case HELD -> one.facts().getOrDefault(Aspect.MESSAGE_KIND, "").matches("delay|transaction");
-      case TORN_ENTRY -> Stream.ofNullable(details.offset()).anyMatch(at -> isTorn(at, run.info()));
+      case TORN_ENTRY ->
+          Stream.ofNullable(details.offset())
+              .anyMatch(at -> isTorn(at, run.info().configuration(), 6_000_000));
       case TIMER -> isTimer(details, run.info());
       case UNFLUSHED_TIMER ->
           TIMER.fits(one, run)
@@ -72,8 +75,14 @@ public enum AffectedMessage {
     };
   }
 
-  private static boolean isTorn(long offset, RunInfo run) {
-    int fileBytes = run.configuration().number("mappedFileSizeConsumeQueue", 6_000_000);
+  /**
+   * Returns whether the message at an offset of a queue is a {@link #TORN_ENTRY}. A crash can take
+   * the tag of no other entry.
+   *
+   * @param defaultBytes the size of a file of the queue, unless the settings give one
+   */
+  public static boolean isTorn(long offset, Configuration settings, int defaultBytes) {
+    int fileBytes = settings.number("mappedFileSizeConsumeQueue", defaultBytes);
     long entries = Math.max(1, Math.ceilDiv(fileBytes, ENTRY_BYTES));
     long toBoundary = SECTOR_BYTES - offset % entries * ENTRY_BYTES % SECTOR_BYTES;
     return TAG_POSITION <= toBoundary && toBoundary < ENTRY_BYTES;

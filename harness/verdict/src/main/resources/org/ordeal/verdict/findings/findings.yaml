@@ -1265,9 +1265,8 @@
         fault: {effects: [drops-unsynced], hits: BROKER, lasts: true, onNode: true}
     images:
       - anomalies: [skipped-by-tag]
-        lacks: ['page:queue']
-        file: consumequeue/.+
-        damage: [lost-beside-written, torn-head, torn-tail]
+        match: {store: torn-entry}
+        lacks: ['page:queue'] # or none: a crash can come between the two writes of an entry
       - anomalies: [lost]
         lacks: ['page:queue']
         file: consumequeue/.+
