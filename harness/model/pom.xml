@@ -19,6 +19,10 @@
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-history</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
