@@ -50,7 +50,7 @@ class KnownImagesTest {
           new | SINGLE | LOST | queue | {} | LOST consumequeue/Explored/0/000 |
           torn-queue-entry | SINGLE | SKIPPED_BY_TAG | queue | {"damage":"torn-entry"} | LOST consumequeue/Explored/0/000 |
           torn-queue-entry | SINGLE | SKIPPED_BY_TAG | | {"damage":"torn-entry"} | |
-          new | SINGLE | SKIPPED_BY_TAG | queue | {} | TORN_TAIL consumequeue/Explored/0/000 |
+          new | SINGLE | SKIPPED_BY_TAG | queue | {} | TORN_HEAD consumequeue/Explored/0/000 |
           new | SINGLE | SKIPPED_BY_TAG | commit-log | {"damage":"torn-entry"} | LOST commitlog/000 |
           new | SINGLE | SKIPPED_BY_TAG | | {} | |
           stale-queue-entries | DLEDGER | NOT_SERVING | | {"observed":"absent"} | |
@@ -62,7 +62,7 @@ class KnownImagesTest {
           epoch-file | CONTROLLER | DOES_NOT_START | | {"logLine":"java.lang.NumberFormatException"} | | epochFileCheckpoint
           new | CONTROLLER | DOES_NOT_START | | {"logLine":"java.lang.NumberFormatException"} | | brokerIdentity
           new | CONTROLLER | DOES_NOT_START | | {"logLine":"java.lang.NullPointerException"} | | epochFileCheckpoint
-          new | DLEDGER | LOST | queue | {} | TORN_TAIL consumequeue/Explored/0/000 |
+          new | DLEDGER | LOST | queue | {} | LOST consumequeue/Explored/0/000 |
           new | SINGLE | SKIPPED_BY_TAG | queue | {} | LOST consumequeue/Explored/0/000 |
           new | DLEDGER | NOT_SERVING | | {} | |
           new | DLEDGER | DOES_NOT_START | | {"exitCode":1} | | dledger-n0/index/000

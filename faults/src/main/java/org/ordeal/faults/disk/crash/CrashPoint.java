@@ -228,14 +228,13 @@ public final class CrashPoint {
       if (lost.get(write)
           && image.torn().stream()
               .noneMatch(tear -> writes.get(tear.write()).description().equals(what))) {
-        Optional<Long> neighbour = neighbour(write, lost);
         described.add(
             new LostWrite(
                 writes.get(write).path(),
                 WriteDamage.LOST,
                 subject(write, lost)
                     + " was lost"
-                    + neighbour.map(", page %d was not"::formatted).orElse("")));
+                    + neighbour(write, lost).map(", page %d was not"::formatted).orElse("")));
       }
     }
     for (Tear tear : image.torn()) {
@@ -243,7 +242,7 @@ public final class CrashPoint {
         described.add(
             new LostWrite(
                 writes.get(tear.write()).path(),
-                tear.from() > 0 ? WriteDamage.TORN_HEAD : WriteDamage.TORN_TAIL,
+                tear.from() > 0 ? WriteDamage.TORN_HEAD : WriteDamage.LOST,
                 "%s was torn: only its bytes %d to %d were written"
                     .formatted(
                         writes.get(tear.write()).description(), tear.from(), tear.to() - 1)));

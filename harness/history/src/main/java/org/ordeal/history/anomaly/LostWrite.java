@@ -12,12 +12,10 @@ public record LostWrite(String path, WriteDamage damage, String description) {
 
   /** The part of a write that is missing. */
   public enum WriteDamage implements Labeled {
-    /** All of it. */
+    /** All of it, or the last sectors of a page. */
     LOST,
     /** The first sectors of a page. */
     TORN_HEAD,
-    /** Only the last sectors of a page. */
-    TORN_TAIL,
     /** Any part of a page that was already written when the file before its own was synced. */
     SKIPPED_BY_FLUSH
   }
