@@ -16,6 +16,7 @@ import org.ordeal.checks.Gap;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
+import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.FaultProof.NodeRole;
@@ -98,7 +99,7 @@ final class Starvation {
         switch (anomaly.kind()) {
           case NOT_SERVING, UNSERVED_READS -> silenced(anomaly);
           case NEVER_DELIVERED, NEVER_ASKED, COMMITTED_MISSING ->
-              mayCome(anomaly, lastNanos(SendOp.class), settled);
+              !isOvertaken(anomaly) && mayCome(anomaly, lastNanos(SendOp.class), settled);
           default ->
               anomaly.details().observed() == ObservedState.IDLE_PROGRESS
                   && starved(replicas(null), settled, anomaly.sinceNanos());
@@ -112,6 +113,15 @@ final class Starvation {
       missed.add(deadline);
     }
     return explained;
+  }
+
+  /**
+   * Returns whether the cluster has done newer work of each kind, so that it was not merely slow. A
+   * {@link CaughtUp} proves that for the work that began after the previous one.
+   */
+  private boolean isOvertaken(Anomaly undelivered) {
+    var later = history.events().stream().filter(op -> op.endNanos() > undelivered.shownNanos());
+    return later.filter(op -> op.event() instanceof CaughtUp).count() > 1;
   }
 
   /** The first delivery of a stored message needs only its master and the consumer. */

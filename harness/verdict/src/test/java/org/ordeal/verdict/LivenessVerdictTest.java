@@ -192,6 +192,30 @@ class LivenessVerdictTest {
     shouldCountOnlyTheStarvationOfThoseWithAPart("n0", DeliveryStage.RETRY, verdict);
   }
 
+  /** The message was last seen at 10 s. Only a second recovery proves that newer work was done. */
+  @ParameterizedTest
+  @CsvSource({
+    "NEVER_DELIVERED, 20, 30, FAIL",
+    "NEVER_ASKED, 20, 30, FAIL",
+    "COMMITTED_MISSING, 20, 30, FAIL",
+    "NEVER_DELIVERED, 5, 30, UNKNOWN",
+    "COMMITTED_MISSING, 3, 5, UNKNOWN"
+  })
+  void shouldNotBlameStarvationForWorkThatNewerWorkHasOvertaken(
+      AnomalyKind kind, int first, int second, Verdict verdict) {
+    add(10, "send", "q", "a", List.of(0L, "a"));
+    Operation witness = lines.getLast();
+    lines.add(new CaughtUp().at(0, first * SECOND));
+    lines.add(new CaughtUp().at(0, second * SECOND));
+    sample(0, 90, "starved", "starved");
+    add(90, "settle", "q", "g", "g");
+    add(90, "drain", "q", 0L, List.of(List.of(0L, "a")));
+    lines.sort(Comparator.comparingLong(Operation::time));
+    var missing = new Anomaly(kind, "q", "", List.of(witness), AnomalyDetails.of("a"));
+
+    assertThat(afterStarvation(missing)).isEqualTo(verdict);
+  }
+
   private Verdict afterStarvation(Anomaly anomaly) {
     return starvation().explains(anomaly) ? Verdict.UNKNOWN : Verdict.FAIL;
   }
