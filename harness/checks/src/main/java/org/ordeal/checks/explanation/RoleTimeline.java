@@ -55,15 +55,21 @@ public final class RoleTimeline {
     return Collections.unmodifiableList(takeOvers);
   }
 
+  /** Returns whether another broker of a node's group was seen as a leader at a time. */
+  public boolean isLedByOther(String node, long nanos) {
+    return groups.keySet().stream()
+        .filter(other -> !other.equals(node) && groups.get(other).equals(groups.get(node)))
+        .anyMatch(other -> hitByFault(other, nanos).role() == NodeRole.LEADER);
+  }
+
   /**
-   * Returns whether a node was the former leader in the last take-over before a time, or was the
-   * new leader and is a follower again. One poll can see two leaders, in either order.
+   * Returns whether a node had a part in the last take-over before a time, and another leads then.
+   * One poll can see two leaders, in either order, so the take-over does not tell who has won.
    */
   public boolean wasReplaced(String node, long nanos) {
-    boolean follows = hit(node, nanos).role() == NodeRole.FOLLOWER;
     var last = takeOvers.stream().filter(one -> one.nanos < nanos).reduce((first, later) -> later);
-    return last.stream()
-        .anyMatch(one -> one.former.equals(node) || (follows && one.next.equals(node)));
+    return isLedByOther(node, nanos)
+        && last.stream().anyMatch(one -> one.former.equals(node) || one.next.equals(node));
   }
 
   /** Returns the different sizes of some groups, smallest first. */

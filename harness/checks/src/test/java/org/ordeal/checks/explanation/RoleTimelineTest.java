@@ -43,8 +43,11 @@ class RoleTimelineTest {
     "n1:LEADER n1:FOLLOWER n1:LEADER n0:LEADER n1:FOLLOWER, true",
     "n2:LEADER n2:FOLLOWER n0:LEADER n1:LEADER n1:FOLLOWER, true",
     "n1:LEADER n0:LEADER, true",
-    "n0:LEADER n1:LEADER, false",
-    "n0:LEADER n1:LEADER n1:NO_ANSWER, false",
+    "n1:LEADER n0:LEADER n0:NO_ANSWER, true",
+    "n0:LEADER n1:LEADER n0:FOLLOWER, false",
+    "n0:LEADER n1:LEADER n0:FOLLOWER n1:NO_ANSWER, false",
+    "n1:LEADER n0:LEADER n0:FOLLOWER, false", // n0 claimed to lead in vain
+    "n0:LEADER n0:DOWN n1:LEADER n1:DOWN n1:FOLLOWER, false", // the leader restarts
     "n1:FOLLOWER n2:LEADER n0:LEADER, false",
     "n1:LEADER n0:LEADER n1:FOLLOWER n2:LEADER, false",
     "n1:LEADER n1:FOLLOWER, false"

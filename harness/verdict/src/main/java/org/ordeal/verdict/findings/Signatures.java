@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.RoleTimeline.TakeOver;
+import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
@@ -74,8 +75,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    *     group {@code queue}, it needs such a match too, and must be in the queue of that number
    * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
    *     before it, if negative. The named group {@code time} is the line's time, in the zone of
-   *     Apache's logs. If null, that time is after the last witness, and the cluster was out of
-   *     service then
+   *     Apache's logs. If null, that time is after the last witness, no other broker led then, and
+   *     the cluster was out of service, not only by a fault without the wanted effects
    * @param traceSuffices whether the trace proves the defect even without a failure
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
@@ -163,7 +164,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
               && (check == null || check.equals(one.check()))
               && (match == null || match.stream().anyMatch(way -> way.matches(one.kind(), details)))
               && (message == null || message.fits(one, run))
-              && (trace == null || isTraced(trace, one, run));
+              && (trace == null || tracedNodes(run).anyMatch(at -> hasLogged(at, trace, one, run)));
       if (!fits) {
         return Optional.empty();
       }
@@ -179,33 +180,28 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       return Stream.of(check, match, trace, fault, message).allMatch(Objects::isNull);
     }
 
-    /** Returns whether the right node has logged a trace that has no named groups. */
-    private boolean isTracedOnNode(Incident one, Recognizer run) {
+    /** Returns whether the logs of a node count for an occurrence, given the trace's groups. */
+    private boolean isWitness(String node, Set<String> named, Incident one) {
       AnomalyDetails details = one.anomaly().details();
       boolean lacks = one.kind() == AnomalyKind.DIVERGENCE && details.observed() == ABSENT;
       boolean own = lacks || OF_ONE_NODE.contains(one.kind()) || (fault != null && fault.onNode());
-      String master =
-          one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED
-              ? one.facts().get(Incident.Aspect.NODE)
-              : null;
-      String expected = own ? details.node() : master;
-      return tracedNodes(run).anyMatch(node -> expected == null ? !own : node.equals(expected));
+      if (named.isEmpty() ? own : named.contains("position") || named.contains("queue")) {
+        return node.equals(details.node());
+      }
+      boolean ofMaster = one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED;
+      String master = one.facts().getOrDefault(Incident.Aspect.NODE, node);
+      return !named.isEmpty() || !ofMaster || node.equals(master);
     }
 
-    private boolean isTraced(Pattern sought, Incident one, Recognizer run) {
+    private boolean hasLogged(String node, Pattern sought, Incident one, Recognizer run) {
       AnomalyDetails details = one.anomaly().details();
       Set<String> named = sought.namedGroups().keySet();
-      if (named.isEmpty()) {
-        return isTracedOnNode(one, run);
-      }
       String summary = one.anomaly().summary();
       String value = String.valueOf(details.message());
       // Runs of earlier versions have no position, and are judged as they were then.
       long position = Objects.requireNonNullElse(details.logPosition(), Long.MAX_VALUE);
-      boolean ownLogs = named.contains("position") || named.contains("queue");
-      return run.nodes().traces().entrySet().stream()
-          .filter(node -> !ownLogs || node.getKey().equals(details.node()))
-          .flatMap(node -> node.getValue().stream())
+      return run.nodes().traces().getOrDefault(node, List.of()).stream()
+          .filter(_ -> isWitness(node, named, one))
           .filter(line -> !named.contains("message") || line.contains(value))
           .flatMap(line -> sought.matcher(line).results())
           .filter(at -> !named.contains("topic") || summary.contains(" " + at.group("topic") + "/"))
@@ -213,15 +209,17 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           .filter(at -> !named.contains("group") || at.group("group").equals(details.group()))
           .filter(at -> !named.contains("message") || at.group("message").equals(details.message()))
           .filter(at -> !named.contains("position") || parseLong(at.group("position")) <= position)
-          .anyMatch(at -> !named.contains("time") || isInTime(at.group("time"), one, run));
+          .anyMatch(at -> !named.contains("time") || isInTime(node, at.group("time"), one, run));
     }
 
-    private boolean isInTime(String logged, Incident one, Recognizer run) {
+    private boolean isInTime(String node, String logged, Incident one, Recognizer run) {
       Instant line = Instant.parse(logged.replace(' ', 'T') + NodeKind.LOG_ZONE);
       long nanos = Instant.parse(run.info().origin().startedAt()).until(line).toNanos();
       long after = NANOSECONDS.toSeconds(one.anomaly().shownNanos() - nanos);
       return traceSeconds == null
-          ? after <= 0 && run.timeline().during(Disruption.OUT_OF_SERVICE).overlaps(nanos, nanos)
+          ? after <= 0
+              && !run.timeline().roles().isLedByOther(node, nanos)
+              && (fault == null || fault.isOutage(nanos, run))
           : Math.min(0, traceSeconds) <= after && after <= Math.max(0, traceSeconds);
     }
 
@@ -323,6 +321,16 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           && run.timeline()
               .during(Disruption.UNPROVOKED_ELECTION)
               .overlaps(from, Math.min(to, one.toNanos()));
+    }
+
+    /** Returns whether the cluster was out of service at a time, and not only by other faults. */
+    private boolean isOutage(long nanos, Recognizer run) {
+      TimeSpans out = run.timeline().during(Disruption.OUT_OF_SERVICE);
+      return run.faults().stream()
+          .filter(fault -> fault.startNanos() <= nanos && nanos <= out.endOf(fault.lastNanos()))
+          .map(fault -> !Collections.disjoint(effects, fault.traits().effects()))
+          .reduce(Boolean::logicalOr)
+          .orElse(out.overlaps(nanos, nanos));
     }
 
     private boolean reaches(FaultProof proof, Anomaly anomaly, Recognizer run) {

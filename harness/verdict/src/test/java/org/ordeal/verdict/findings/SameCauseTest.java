@@ -3,6 +3,9 @@ package org.ordeal.verdict.findings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -328,14 +331,15 @@ class SameCauseTest {
 
   /**
    * In the real run, this message was sent at 60 s, and the master refused its retry at 136 s with
-   * a full disk. The edits date all refusals to 120 s, between two faults, or take their dates away
-   * as earlier versions did.
+   * a full disk. The edits date all refusals to 120 s, between two faults, take their dates away as
+   * earlier versions did, or make that fault one that stops no write.
    */
   @ParameterizedTest
   @CsvSource({
     "'', '', false",
     "' 10:5\\d:\\d\\d', ' 10:50:52', true",
-    "'\"2027[^\"]*?, revive', '\"revive', true"
+    "'\"2027[^\"]*?, revive', '\"revive', true",
+    "stops-writes, shifts-clock, true"
   })
   void shouldKnowAnOldPopOnlyIfItsRetryWasRefusedInAnOutage(String from, String to, boolean isNew)
       throws IOException {
@@ -344,6 +348,19 @@ class SameCauseTest {
     Files.writeString(evidence, Files.readString(evidence).replaceAll(from, to));
 
     assertThat(newMessages(judge(directory)).contains("11#0~many-keys")).isEqualTo(isNew);
+  }
+
+  /** The same real run. The edit moves the lines of the leader n0 into the log of a follower. */
+  @Test
+  void shouldLetNoFollowerDropARetry() throws IOException {
+    FileTree.copy(Path.of("src/test/signatures/late-retries"), directory);
+    Path file = directory.resolve("evidence.json");
+    JsonNode evidence = new ObjectMapper().readTree(file.toFile());
+    ObjectNode traces = (ObjectNode) evidence.findValue("traces");
+    traces.set("n1", traces.remove("n0"));
+    Files.writeString(file, evidence.toString());
+
+    assertThat(newMessages(judge(directory))).contains("11#0~many-keys");
   }
 
   /**
