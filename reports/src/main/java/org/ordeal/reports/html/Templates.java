@@ -1,12 +1,14 @@
 package org.ordeal.reports.html;
 
+import static com.google.common.io.Resources.getResource;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.Resources;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.loader.ClasspathLoader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -157,10 +158,7 @@ public final class Templates {
   private static String resource(String... names) throws IOException {
     StringBuilder text = new StringBuilder();
     for (String name : names) {
-      try (InputStream in =
-          Objects.requireNonNull(Templates.class.getResourceAsStream(name), name)) {
-        text.append(new String(in.readAllBytes(), StandardCharsets.UTF_8)).append('\n');
-      }
+      text.append(Resources.toString(getResource(Templates.class, name), UTF_8)).append('\n');
     }
     return text.toString().replace("\r", "");
   }
