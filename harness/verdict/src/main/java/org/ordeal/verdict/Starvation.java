@@ -1,5 +1,7 @@
 package org.ordeal.verdict;
 
+import static org.ordeal.history.anomaly.AnomalyDetails.ObservedState.IDLE_PROGRESS;
+
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,6 +18,7 @@ import org.ordeal.checks.Gap;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
@@ -100,9 +103,7 @@ final class Starvation {
           case NOT_SERVING, UNSERVED_READS -> silenced(anomaly);
           case NEVER_DELIVERED, NEVER_ASKED, COMMITTED_MISSING ->
               !isOvertaken(anomaly) && mayCome(anomaly, lastNanos(SendOp.class), settled);
-          default ->
-              anomaly.details().observed() == ObservedState.IDLE_PROGRESS
-                  && starved(replicas(null), settled, anomaly.sinceNanos());
+          default -> anomaly.details().observed() == IDLE_PROGRESS && mayBeLate(anomaly, settled);
         };
     return note(anomaly.kind().id(), explained);
   }
@@ -116,8 +117,18 @@ final class Starvation {
   }
 
   /**
-   * Returns whether the cluster has done newer work of each kind, so that it was not merely slow. A
-   * {@link CaughtUp} proves that for the work that began after the previous one.
+   * Only the two brokers that were compared have a part in the idle wait. A master stores offsets
+   * by a timer, but topics and groups at once, so only a follower can be late with those.
+   */
+  private boolean mayBeLate(Anomaly idle, long from) {
+    List<String> nodes = idle.operations().stream().map(Operation::node).distinct().toList();
+    return (nodes.size() > 1 || idle.kind() == AnomalyKind.GROUP_OFFSET_REGRESSION)
+        && starved(node -> nodes.contains(node) || node.equals(DISKS), from, idle.sinceNanos());
+  }
+
+  /**
+   * Returns whether the cluster has done newer work, and then had the final wait too. A {@link
+   * CaughtUp} shows that each feature has served some work that began after the previous one.
    */
   private boolean isOvertaken(Anomaly undelivered) {
     var later = history.events().stream().filter(op -> op.endNanos() > undelivered.shownNanos());

@@ -216,6 +216,33 @@ class LivenessVerdictTest {
     assertThat(afterStarvation(missing)).isEqualTo(verdict);
   }
 
+  /** The master n0 is compared with a follower, or with itself after the closing restart. */
+  @ParameterizedTest
+  @CsvSource({
+    "GROUP_OFFSET_REGRESSION, n1, n1, UNKNOWN",
+    "GROUP_OFFSET_REGRESSION, n1, n0, UNKNOWN",
+    "GROUP_OFFSET_REGRESSION, n0, n0, UNKNOWN",
+    "GROUP_OFFSET_REGRESSION, n0, n1, FAIL",
+    "VANISHED, n1, n1, UNKNOWN",
+    "VANISHED, n1, n2, FAIL",
+    "VANISHED, n0, n0, FAIL",
+    "RESURRECTED, n0, n0, FAIL"
+  })
+  void shouldLetOnlyTheComparedBrokersBeLateInTheIdleWait(
+      AnomalyKind kind, String other, String starved, Verdict verdict) {
+    add(1, "settle", "q", "g", "g");
+    lines.add(
+        new ProcessorsUsed(2_000, 2, Map.of(starved, new ProcessorTime(0, 1_900, 1_900)))
+            .at(0, 3 * SECOND));
+    List<Operation> answers =
+        List.of(
+            new Operation(0, 4 * SECOND, 1, OperationType.OK, "idle-state", 1L, "", "n0", null),
+            new Operation(0, 4 * SECOND, 1, OperationType.OK, "idle-state", 0L, "", other, null));
+    var details = AnomalyDetails.NONE.observed(AnomalyDetails.ObservedState.IDLE_PROGRESS);
+
+    assertThat(afterStarvation(new Anomaly(kind, null, "", answers, details))).isEqualTo(verdict);
+  }
+
   private Verdict afterStarvation(Anomaly anomaly) {
     return starvation().explains(anomaly) ? Verdict.UNKNOWN : Verdict.FAIL;
   }
