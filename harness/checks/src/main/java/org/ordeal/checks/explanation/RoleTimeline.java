@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent.RoleChanged;
@@ -58,7 +59,7 @@ public final class RoleTimeline {
   /** Returns whether another broker of a node's group was seen as a leader at a time. */
   public boolean isLedByOther(String node, long nanos) {
     return groups.keySet().stream()
-        .filter(other -> !other.equals(node) && groups.get(other).equals(groups.get(node)))
+        .filter(other -> !other.equals(node) && Objects.equals(groups.get(other), groups.get(node)))
         .anyMatch(other -> hitByFault(other, nanos).role() == NodeRole.LEADER);
   }
 
