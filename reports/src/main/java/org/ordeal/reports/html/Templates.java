@@ -9,9 +9,7 @@ import io.pebbletemplates.pebble.loader.ClasspathLoader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ordeal.history.format.TextFiles;
 
 /**
  * Fills <a href="https://pebbletemplates.io">Pebble</a> templates of HTML and XML. Thread-safe.
@@ -125,7 +124,7 @@ public final class Templates {
 
   /** Writes what {@link #fill} returns into a file, which is there whole or not at all. */
   public static Path write(Path file, String template, Map<String, ?> model) throws IOException {
-    return save(file, fill(template, model));
+    return TextFiles.write(file, fill(template, model));
   }
 
   /** Writes the report of a run in the same way. It holds uPlot, with its licence. */
@@ -142,16 +141,7 @@ public final class Templates {
                 "charts.js",
                 "timeline.js",
                 "inspector.js");
-    return save(file, fill("reports/run.html", model, style, script));
-  }
-
-  private static Path save(Path file, String text) throws IOException {
-    Path beside = file.resolveSibling("." + file.getFileName() + ".part");
-    try {
-      return Files.move(Files.writeString(beside, text), file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(beside);
-    }
+    return TextFiles.write(file, fill("reports/run.html", model, style, script));
   }
 
   /** Joins resources. A browser drops carriage returns before it compares a script's digest. */

@@ -1,9 +1,7 @@
 package org.ordeal.workloads.client;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.workloads.client.ClientProgram.Traffic;
@@ -85,10 +84,7 @@ public final class ClientNode implements AutoCloseable {
     ClientNode node = embedded(config, programs, ClusterAccess.ofNode());
     node.server = ControlServer.listen(config.controlAddress(), node::handle);
     // Whoever polls for the file must never read half of it.
-    Path fresh = directory.resolve(ClientControl.CONTROL_FILE + ".new");
-    Files.writeString(fresh, node.server.address() + "\n");
-    Files.move(
-        fresh, directory.resolve(ClientControl.CONTROL_FILE), StandardCopyOption.ATOMIC_MOVE);
+    TextFiles.write(directory.resolve(ClientControl.CONTROL_FILE), node.server.address() + "\n");
     return node;
   }
 

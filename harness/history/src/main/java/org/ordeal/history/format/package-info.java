@@ -1,4 +1,4 @@
-/** Reads and writes histories: JSON lines, EDN and Jepsen's logs. */
+/** Reads and writes histories (JSON lines, EDN and Jepsen's logs), and writes files atomically. */
 @NullMarked
 package org.ordeal.history.format;
 

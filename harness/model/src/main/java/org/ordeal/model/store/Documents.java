@@ -20,9 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Objects;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -110,14 +110,7 @@ public final class Documents {
 
   /** Writes a document atomically. */
   public static void write(Path file, Object document) throws IOException {
-    writeText(file, text(document) + "\n");
-  }
-
-  /** Writes a text atomically. */
-  public static void writeText(Path file, String text) throws IOException {
-    Path beside = file.resolveSibling("." + file.getFileName() + ".part");
-    Files.writeString(beside, text);
-    Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+    TextFiles.write(file, text(document) + "\n");
   }
 
   /**
@@ -133,7 +126,7 @@ public final class Documents {
   public static void saveText(Path file, String text) {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
-      writeText(file, text);
+      TextFiles.write(file, text);
     } catch (IOException unwritable) {
       throw new EnvironmentException(
           "%s cannot be written: %s.".formatted(file, unwritable), unwritable);
