@@ -70,6 +70,10 @@ class KnownImagesTest {
           forgotten-keys | SINGLE | NOT_FOUND_BY_KEY | checkpoint | {} | LOST checkpoint |
           unflushed-queue-file | SINGLE | LOST | queue | {} | SKIPPED_BY_FLUSH consumequeue/Explored/0/6000 |
           new | SINGLE | LOST | queue | {} | LOST consumequeue/Explored/0/6000 |
+          empty-first-entry | SINGLE | HANGS | queue | {} | BLANK_START consumequeue/Explored/0/6000 |
+          new | SINGLE | HANGS | queue | {} | LOST consumequeue/Explored/0/6000 |
+          new | SINGLE | HANGS | commit-log | {} | BLANK_START commitlog/65536 |
+          new | SINGLE | LOST | queue | {} | BLANK_START consumequeue/Explored/0/6000 |
           dledger-unsynced | DLEDGER | NOT_DURABLE | | {} | |
           dledger-torn-body | DLEDGER | UNEXPECTED | commit-log | {"value":"m differs in body"} | LOST dledger-n0/data/000 |
           revived-queue-entries | SINGLE | DAMAGED_STORE | commit-log | {"damage":"wrong-entry"} | |

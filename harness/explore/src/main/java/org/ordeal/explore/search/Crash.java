@@ -1,6 +1,7 @@
 package org.ordeal.explore.search;
 
 import static java.util.stream.Collectors.toSet;
+import static org.ordeal.history.anomaly.LostWrite.WriteDamage.BLANK_START;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.ordeal.faults.disk.crash.DiskEvent;
 import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
+import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 import org.ordeal.verdict.findings.ImageEvidence;
@@ -147,12 +149,15 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
         .filter(this::wasSkipped)
         .map(w -> new LostWrite(w.path(), WriteDamage.SKIPPED_BY_FLUSH, w.description()))
         .forEach(writes::add);
+    var files = point.store(image).files();
+    List.copyOf(writes).stream()
+        .filter(w -> files.containsKey(w.path()) && files.get(w.path()).page(0) == Page.ZEROS)
+        .forEach(w -> writes.add(new LostWrite(w.path(), BLANK_START, w.description())));
     if (recording.first != null) {
       writes.addAll(recording.first.evidence().writes());
     }
-    var empty = point.store(image).files();
-    empty.values().removeIf(content -> content.size() > 0);
-    return new ImageEvidence(kinds(), writes, List.copyOf(empty.keySet()));
+    files.values().removeIf(content -> content.size() > 0);
+    return new ImageEvidence(kinds(), writes, List.copyOf(files.keySet()));
   }
 
   /** Returns whether an earlier file of the same directory was synced after a write. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
@@ -189,6 +190,28 @@ class CrashTargetsTest {
 
     assertThat(damage(acknowledged)).contains(WriteDamage.SKIPPED_BY_FLUSH);
     assertThat(damage(acknowledged - 2)).isNotEmpty().doesNotContain(WriteDamage.SKIPPED_BY_FLUSH);
+  }
+
+  @Test
+  void shouldCallAStartBlankOnlyIfTheFileHasLostItsFirstPage() {
+    CrashPoint point = load.record.at(entries.get(1).acknowledged());
+
+    assertThat(damage(entries.get(1).acknowledged()))
+        .as("the file itself is gone")
+        .doesNotContain(WriteDamage.BLANK_START);
+    assertThat(damageWithout(point, 0)).contains(WriteDamage.BLANK_START);
+    assertThat(damageWithout(point, 1)).contains(WriteDamage.LOST);
+    assertThat(damageWithout(point, 1)).doesNotContain(WriteDamage.BLANK_START);
+  }
+
+  private List<WriteDamage> damageWithout(CrashPoint point, long page) {
+    List<Integer> lost =
+        IntStream.range(0, point.writes().size())
+            .filter(write -> point.writes().get(write).page() == page)
+            .boxed()
+            .toList();
+    return new Crash(load, point, point.losing(lost))
+        .evidence().writes().stream().map(LostWrite::damage).toList();
   }
 
   private List<WriteDamage> damage(int at) {

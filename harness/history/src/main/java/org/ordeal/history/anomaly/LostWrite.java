@@ -16,6 +16,8 @@ public record LostWrite(String path, WriteDamage damage, String description) {
     LOST,
     /** The first sectors of a page. */
     TORN_HEAD,
+    /** Any part of a file whose first page is then all zeros. */
+    BLANK_START,
     /** Any part of a page that was already written when the file before its own was synced. */
     SKIPPED_BY_FLUSH
   }

@@ -1214,33 +1214,38 @@
       upstream: "#678 描述了检查点越过队列的另一种方式。"
 
 - id: empty-first-entry
-  title: A new queue does not answer after a power loss
+  title: A queue with a new file does not answer after a power loss
   assessment:
     harm: OUTAGE
     likelihood: RARE
-    needs: A power loss just after a queue's first message.
+    needs: A power loss that takes all messages of a queue's newest file.
     guarantee: *at-least-once
     status: UNREPORTED
     upstream: "#9728 reports a failed start with an empty queue file."
   releases: {since: 5.5.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
-  configuration: {}
-  signatures: {}
+  configuration: {unless: {storeType: defaultRocksDB}}
+  signatures:
+    images:
+      - anomalies: [hangs]
+        lacks: ['page:queue', 'page:commit-log']
+        file: consumequeue/.+
+        damage: [blank-start]
   remedy:
     text: No remedy is known. By the source, moving the group's offset forward by one helps.
   analysis:
     effect: If a queue's new file survives and none of its messages does, pulls from its first offset time out.
-    cause: "`ConsumeQueue.truncateDirtyLogicFiles` treats the file's first entry as a message, even if the entry is all zeros."
-    seen: Seen in one run of 5.5.0, and in none of four of 5.5.1. Given such a file, the store class of 5.5.1 serves that entry.
+    cause: "`ConsumeQueue.truncateDirtyLogicFiles` treats the file's first entry as a message, even if the entry is all zeros. It then does not cut the file before it either."
+    seen: Seen in one run of 5.5.0, and in crash images of 5.5.1. Without the empty file, the broker answered on such an image. Runs have no signature for it, and the first policy of the gate does not accept it.
     diagram: |
       Note over Queue: power loss, only zeros
       Consumer-xQueue: pull
     chinese:
-      title: 断电后，新队列不再应答
+      title: 断电后，刚新建文件的队列不再应答
       effect: 若队列的新文件保留下来，而其中的消息全部丢失，从第一个位点开始的拉取会超时。
-      cause: "`ConsumeQueue.truncateDirtyLogicFiles` 把全零的首个条目当作消息。"
-      seen: 在 5.5.0 的一次运行中出现，5.5.1 的四次运行均未出现。给定这样的文件，5.5.1 的存储类会返回该条目。
+      cause: "`ConsumeQueue.truncateDirtyLogicFiles` 把全零的首个条目当作消息，因此也不再截断前一个文件。"
+      seen: 在 5.5.0 的一次运行和 5.5.1 的崩溃镜像中出现。删除该空文件后，Broker 在同一镜像上正常应答。运行没有针对它的特征规则，门禁的初始策略也不接受它。
       remedy: 尚无已知对策。从源码看，把消费组的位点加一即可恢复。
-      needs: 队列刚写入第一条消息就断电。
+      needs: 断电使队列最新文件中的消息全部丢失。
       guarantee: *at-least-once-zh
       upstream: "#9728 报告了队列文件为空时启动失败。"
 
