@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Campaign;
@@ -210,12 +211,13 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     if (explored.verdict() == Verdict.FAIL) {
       List<FailureGroup> failed = explored.groups().stream().filter(FailureGroup::fails).toList();
       List<String> defects = failed.stream().map(AcceptedDefect::id).toList();
-      List<String> against =
-          objections(defects, id -> harm(id, failed, true), id -> harm(id, failed, false));
-      // Known defects must not hide the failure that closes the gate.
+      Function<List<String>, List<String>> judge =
+          ids -> objections(ids, id -> harm(id, failed, true), id -> harm(id, failed, false));
+      List<String> against = judge.apply(defects);
+      // Accepted defects must not hide the failure that closes the gate.
       String told =
           failed.stream()
-              .filter(group -> group.known() == null || !defects.contains(""))
+              .filter(group -> !judge.apply(List.of(AcceptedDefect.id(group))).isEmpty())
               .map(FailureGroup::message)
               .distinct()
               .collect(joining(" "));

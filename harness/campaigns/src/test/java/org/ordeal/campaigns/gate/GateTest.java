@@ -2,6 +2,7 @@ package org.ordeal.campaigns.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.explore.check.ImageAnomaly;
@@ -183,6 +185,26 @@ class GateTest {
     explored(
         "aa11", Verdict.FAIL, 500, loss, group(AnomalyKind.HANGS, Confirmation.PROPOSED, null));
     assertThat(refusals(known)).anyMatch(f -> f.message().contains("hangs"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[{finding: torn-message, anomalies: 9}]",
+        "[{finding: torn-message, anomalies: 9}, {finding: empty-first-entry, messages: 1}]"
+      })
+  void shouldTellOnlyTheImagesThatThePolicyDoesNotAccept(String known) throws IOException {
+    var accepted = new DefectMatch("torn-message", "", "", Map.of());
+    var refused = new DefectMatch("empty-first-entry", "", "", Map.of());
+    FailureGroup torn = group(AnomalyKind.UNEXPECTED, Confirmation.CONFIRMED, accepted);
+    FailureGroup hangs = group(AnomalyKind.HANGS, Confirmation.CONFIRMED, refused);
+    explored("aa11", Verdict.FAIL, 500, torn, hangs);
+
+    assertThat(refusals(POLICY + "known: " + known))
+        .singleElement()
+        .extracting(RuleResult::message, STRING)
+        .contains(hangs.message())
+        .doesNotContain(torn.message());
   }
 
   @Test
