@@ -211,13 +211,13 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     if (explored.verdict() == Verdict.FAIL) {
       List<FailureGroup> failed = explored.groups().stream().filter(FailureGroup::fails).toList();
       List<String> defects = failed.stream().map(AcceptedDefect::id).toList();
-      Function<List<String>, List<String>> judge =
+      Function<List<String>, List<String>> objectionsTo =
           ids -> objections(ids, id -> harm(id, failed, true), id -> harm(id, failed, false));
-      List<String> against = judge.apply(defects);
+      List<String> against = objectionsTo.apply(defects);
       // Accepted defects must not hide the failure that closes the gate.
       String told =
           failed.stream()
-              .filter(group -> !judge.apply(List.of(AcceptedDefect.id(group))).isEmpty())
+              .filter(group -> !objectionsTo.apply(List.of(AcceptedDefect.id(group))).isEmpty())
               .map(FailureGroup::message)
               .distinct()
               .collect(joining(" "));
