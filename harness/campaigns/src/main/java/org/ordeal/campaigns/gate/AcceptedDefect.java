@@ -51,14 +51,15 @@ record AcceptedDefect(int line, String defectId, long messages, long anomalies, 
 
   /** Returns why a failure with this id is not accepted, given its messages and anomalies. */
   Optional<String> objection(long cost, long found, LocalDate today) {
+    String entry = "line %d (%s)".formatted(line, defectId);
     if (today.isAfter(expires)) {
-      return Optional.of("line %d expired on %s".formatted(line, expires));
+      return Optional.of("%s expired on %s".formatted(entry, expires));
     }
     if (found > anomalies) {
-      return Optional.of("line %d accepts %d anomalies, not %d".formatted(line, anomalies, found));
+      return Optional.of("%s accepts %d anomalies, not %d".formatted(entry, anomalies, found));
     }
     return cost > messages
-        ? Optional.of("line %d accepts %d missing messages, not %d".formatted(line, messages, cost))
+        ? Optional.of("%s accepts %d missing messages, not %d".formatted(entry, messages, cost))
         : Optional.empty();
   }
 

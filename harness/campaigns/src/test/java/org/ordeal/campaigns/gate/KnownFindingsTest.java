@@ -70,8 +70,8 @@ class KnownFindingsTest {
   static Stream<Arguments> unknown() {
 
     return Stream.of(
-        arguments(powerLoss(51), "line 4 accepts 50 missing messages, not 51"),
-        arguments(down().undecided(600), "line 5 accepts 0 missing messages, not 600"),
+        arguments(powerLoss(51), "line 4 (dledger-unsynced) accepts 50 missing messages, not 51"),
+        arguments(down().undecided(600), "line 5 (epoch-file) accepts 0 missing messages, not 600"),
         arguments(powerLoss(3).known("last-copy"), "lacks 'known: [{finding: last-copy}]'"),
         arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "no known finding"),
         arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "violated: Wrong. Not"),
@@ -139,7 +139,7 @@ class KnownFindingsTest {
     assertThat(decide(POLICY, LocalDate.parse("2027-01-31")).ruleResults().getFirst().held())
         .isTrue();
     assertThat(decide(POLICY, LocalDate.parse("2027-02-01")).ruleResults().getFirst().message())
-        .contains("line 4 expired on 2027-01-31");
+        .contains("line 4 (dledger-unsynced) expired on 2027-01-31");
   }
 
   private GateResult decide(String policy, LocalDate today) throws IOException {
