@@ -9,7 +9,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.ordeal.conformance.CaseFiles.Area;
 import org.ordeal.conformance.CaseFiles.CaseEntry;
-import org.ordeal.model.store.Documents;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.reports.ConformanceReport.Difference;
 
 /**
@@ -36,7 +36,7 @@ final class AreaPages {
 
   /** Returns a template with its places filled in. */
   static String page(String template, Object... parts) {
-    return Documents.resource(AreaPages.class, "pages/" + template + ".md").formatted(parts)
+    return TextFiles.resource(AreaPages.class, "pages/" + template + ".md").formatted(parts)
         + "<!-- Written by 'ordeal dev protocol docs/protocol'. Do not edit. -->\n";
   }
 

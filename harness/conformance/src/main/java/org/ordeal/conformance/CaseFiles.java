@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.conformance.Brokers.SharedStep;
-import org.ordeal.model.store.Documents;
+import org.ordeal.history.format.TextFiles;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -121,7 +121,7 @@ public final class CaseFiles {
    * @throws IllegalStateException where it is not on the class path or is no YAML
    */
   static Map<String, Object> document(String name) {
-    return parse(Documents.resource(CaseFiles.class, name));
+    return parse(TextFiles.resource(CaseFiles.class, name));
   }
 
   /** Returns a YAML text as a {@link #map}. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import org.ordeal.model.store.Documents;
+import org.ordeal.history.format.TextFiles;
 
 /**
  * The recorded answers of an area, {@code answers/AREA.json}: for each case and version the
@@ -32,7 +32,7 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
     String name = "answers/" + area + ".json";
     return CaseFiles.class.getResource(name) == null
         ? new RecordedAnswers(Map.of())
-        : parse(Documents.resource(CaseFiles.class, name));
+        : parse(TextFiles.resource(CaseFiles.class, name));
   }
 
   /** Reads the answers of an area from a directory; empty where there are none yet. */

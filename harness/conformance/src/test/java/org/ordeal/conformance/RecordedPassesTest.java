@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.model.store.Documents;
+import org.ordeal.history.format.TextFiles;
 
 class RecordedPassesTest {
 
@@ -16,7 +16,7 @@ class RecordedPassesTest {
   void shouldWriteRecordedAnswersAsTheyWereRead(@TempDir Path copy) throws IOException {
     RecordedAnswers.of("sending").write(copy, "sending");
     assertThat(copy.resolve("sending.json"))
-        .hasContent(Documents.resource(CaseFiles.class, "answers/sending.json"));
+        .hasContent(TextFiles.resource(CaseFiles.class, "answers/sending.json"));
   }
 
   @Test

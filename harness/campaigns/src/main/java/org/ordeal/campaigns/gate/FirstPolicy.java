@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.Systems;
 import org.ordeal.explore.IsolatedMember;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
@@ -44,7 +45,6 @@ import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
-import org.ordeal.model.store.Documents;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.findings.KnownDefects;
@@ -329,7 +329,7 @@ public final class FirstPolicy {
   private String text() {
     String text =
         ENTRY
-            .matcher(Documents.resource(FirstPolicy.class, "policy.yaml"))
+            .matcher(TextFiles.resource(FirstPolicy.class, "policy.yaml"))
             .replaceAll(line -> applies(line.group(1), line.group(2)) ? "$0" : "");
     return Pattern.compile("(?m)^(\\w+): GENERATED$")
         .matcher(text.replaceFirst("(?m)^known:\\n(?!  -)", "known: []\n"))

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.ordeal.model.store.Documents;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.store.FileTree;
 
 /** Makes the base layer of all images: a {@code jlink} runtime and its libraries. */
@@ -46,7 +46,7 @@ final class RuntimeLayer {
     }
 
     private static String[] listed(String resource) {
-      String text = Documents.resource(RuntimeLayer.class, resource);
+      String text = TextFiles.resource(RuntimeLayer.class, resource);
       return text.lines().filter(line -> !line.startsWith("#")).toArray(String[]::new);
     }
   }

@@ -23,9 +23,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.store.Documents;
 
 /**
  * The one namespace that a command touches. Thread-safe.
@@ -103,7 +103,7 @@ public record Namespace(KubernetesClient client) implements AutoCloseable {
 
     JsonNode json = new ObjectMapper().valueToTree(values);
     return PLACEHOLDER
-        .matcher(Documents.resource(Namespace.class, template + ".yaml"))
+        .matcher(TextFiles.resource(Namespace.class, template + ".yaml"))
         .replaceAll(found -> Matcher.quoteReplacement(json.required(found.group(1)).toString()));
   }
 

@@ -1,9 +1,5 @@
 package org.ordeal.model.configuration;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -17,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.failure.Suggestions;
 
 /** The configuration keys of Apache RocketMQ, with the versions that know each. Immutable. */
@@ -88,11 +85,7 @@ public final class KnownKeys {
 
   /** Reads the table that is part of this package. */
   public static KnownKeys load() {
-    try (InputStream in = Objects.requireNonNull(KnownKeys.class.getResourceAsStream("keys.tsv"))) {
-      return new KnownKeys(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new KnownKeys(TextFiles.resource(KnownKeys.class, "keys.tsv").lines().toList());
   }
 
   private static String number(String version) {

@@ -14,14 +14,12 @@ import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -97,15 +95,6 @@ public final class Documents {
   /** Returns the SHA-256 of a document's text, in hexadecimal. */
   public static String digest(Object document) {
     return Hashing.sha256().hashString(text(document), StandardCharsets.UTF_8).toString();
-  }
-
-  /** Returns the text of a resource that the build puts beside a class. */
-  public static String resource(Class<?> owner, String name) {
-    try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Writes a document atomically. */

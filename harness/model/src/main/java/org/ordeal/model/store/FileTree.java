@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,11 +31,9 @@ public final class FileTree {
   public static long empty(Path root) throws IOException {
     long files = 0;
     try (Stream<Path> all = Files.walk(root)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        if (!path.equals(root)) {
-          files += Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? 0 : 1;
-          Files.deleteIfExists(path);
-        }
+      for (Path path : all.skip(1).toList().reversed()) {
+        files += Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? 0 : 1;
+        Files.deleteIfExists(path);
       }
     }
     return files;

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec.FaultSpec;
@@ -62,7 +63,7 @@ public final class ScheduleFile {
   }
 
   static String resource(String name) {
-    return Documents.resource(ScheduleFile.class, name);
+    return TextFiles.resource(ScheduleFile.class, name);
   }
 
   /**

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
@@ -34,7 +35,7 @@ public final class KnownDefects {
   /** Reads one part of the list, in which each {@code run} may omit some defaults. */
   private static Stream<KnownDefect> read(String file) {
     JsonNode entries =
-        Documents.tree(new Yaml().load(Documents.resource(KnownDefects.class, file)));
+        Documents.tree(new Yaml().load(TextFiles.resource(KnownDefects.class, file)));
     for (JsonNode owner : entries.findParents("run")) {
       ((ObjectNode) owner)
           .set("run", SpecFile.withDefaults((ObjectNode) owner.get("run"), SpecFile.defaults()));
