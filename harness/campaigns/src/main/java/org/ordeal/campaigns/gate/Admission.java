@@ -80,7 +80,8 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
   private List<RunRule> rules(JudgedRun run) {
     return policy.rules().stream()
         .flatMap(rule -> rule instanceof RunRule runs ? Stream.of(runs) : Stream.empty())
-        .filter(rule -> run.stored().isOf(rule.scope().system()) && rule.scope().contains(run))
+        .filter(rule -> Scope.names(rule.scope().system(), run.info().system()))
+        .filter(rule -> rule.scope().contains(run))
         .toList();
   }
 

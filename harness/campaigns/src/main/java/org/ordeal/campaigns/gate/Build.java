@@ -1,76 +1,71 @@
 package org.ordeal.campaigns.gate;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.history.text.Plurals;
-import org.ordeal.model.run.RunInfo;
 
 /**
- * The runs of one build of a system.
+ * One build of a system. Any kind of result shows a build: a gate that stops at a failed case of
+ * conformance has made no run.
  *
  * @param system name of the system
  * @param digest SHA-256 over its files, in hexadecimal; see {@link Digests#identifies}
- * @param from date of its first run
- * @param to date of its last run
+ * @param from date of its first result
+ * @param to date of its last result
  * @param runs number of runs
  */
 public record Build(String system, String digest, String from, String to, int runs) {
 
-  private static Build of(List<StoredRun> newestFirst) {
-    RunInfo last = newestFirst.getFirst().info();
-    String from = started(newestFirst.getLast()).split("T", -1)[0];
-    String to = started(newestFirst.getFirst()).split("T", -1)[0];
-    return new Build(last.system(), last.systemDigest(), from, to, newestFirst.size());
+  /** Returns the builds of the wanted results of a store, the one with the newest result first. */
+  static List<Build> all(ResultStore store, Predicate<Build> wanted) {
+    Map<String, Build> builds = new LinkedHashMap<>();
+    store
+        .origins()
+        .sorted(Map.Entry.<String, Build>comparingByKey().reversed())
+        .map(Map.Entry::getValue)
+        .filter(wanted)
+        .forEach(one -> builds.merge(one.identity(), one, Build::withEarlier));
+    return List.copyOf(builds.values());
   }
 
-  private static String started(StoredRun run) {
-    return run.info().origin().startedAt();
+  /** Returns the start of one result, in ISO 8601, with the build that this result alone shows. */
+  static Map.Entry<String, Build> origin(String system, String digest, String startedAt, int runs) {
+    String date = startedAt.split("T", -1)[0];
+    return Map.entry(startedAt, new Build(system, digest, date, date, runs));
   }
 
-  /** Returns the builds of these runs, newest first. */
-  static List<Build> all(Collection<StoredRun> runs) {
-    return runs.stream()
-        .sorted(Comparator.comparing(Build::started).reversed())
-        .collect(groupingBy(Build::identity, LinkedHashMap::new, toList()))
-        .values()
-        .stream()
-        .map(Build::of)
-        .toList();
+  private Build withEarlier(Build other) {
+    return new Build(system, digest, other.from, to, runs + other.runs);
   }
 
-  /** Returns the build of the newest run of a system, as a rule names it. */
-  static Optional<Build> newest(String system, List<StoredRun> runs) {
-    return all(runs.stream().filter(run -> run.isOf(system)).toList()).stream().findFirst();
-  }
-
-  /** Returns a build that is known by its files, with those of some runs that it made. */
-  static Build of(String system, String digest, List<StoredRun> runs) {
+  /** Returns a build that is known by its files, with those results of a store that it made. */
+  static Build of(String system, String digest, ResultStore store) {
     Build bare = new Build(system, digest, "", "", 0);
-    return newest("", runs.stream().filter(bare::made).toList())
+    return all(store, bare::isSame).stream()
         .map(found -> new Build(system, digest, found.from, found.to, found.runs))
+        .findFirst()
         .orElse(bare);
   }
 
   boolean made(StoredRun run) {
-    return identity(run).equals(digest.isEmpty() ? system : digest);
+    return isSame(run.origin().getValue());
   }
 
-  /** Returns the digest of the system; its name where the run has none. */
-  private static String identity(StoredRun run) {
-    String digest = run.info().systemDigest();
-    return digest.isEmpty() ? run.info().system() : digest;
+  boolean isSame(Build other) {
+    return identity().equals(other.identity());
   }
 
-  /** Lists the builds of these runs, for people. */
-  static String describe(List<StoredRun> runs) {
-    return String.join("; ", all(runs).stream().map(Build::describe).toList());
+  /** Returns the digest of the system; its name where a result has none. */
+  private String identity() {
+    return digest.isEmpty() ? system : digest;
+  }
+
+  /** Lists some builds, for people. */
+  static String describe(List<Build> builds) {
+    return String.join("; ", builds.stream().map(Build::describe).toList());
   }
 
   /** Returns system, digest, dates and number of runs, for people. */

@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.gate;
 
+import static org.ordeal.campaigns.gate.ResultStore.digest;
+
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import java.nio.file.Files;
@@ -78,10 +80,7 @@ record BuildResults(
     Map<Path, ExplorationResults> explorations = new TreeMap<>(store.explorations());
     explorations.values().removeIf(each -> !each.subject().digest().equals(build.digest()));
     Map<Path, ConformanceReport> conformance = new TreeMap<>(store.conformance());
-    conformance
-        .values()
-        .removeIf(
-            r -> build.digest().isEmpty() || !(r.build() + "+").startsWith(build.digest() + "+"));
+    conformance.values().removeIf(r -> r.build().isEmpty() || !digest(r).equals(build.digest()));
     return new BuildResults(
         build, baseline, List.copyOf(runs.values()), unsettled, explorations, conformance);
   }

@@ -69,7 +69,7 @@ public final class Gate {
    * @param open whether the release passes
    * @param runs how many runs were checked
    * @param judged the builds that were judged; one for each system that the policy names
-   * @param leftOut the builds whose runs were left out
+   * @param leftOut the builds whose results were left out
    * @param comparedWith the builds of the baseline
    * @param ruleResults what stands against builds and single runs, then every rule
    * @param lacking the missing results, in the order in which to make them
@@ -133,7 +133,7 @@ public final class Gate {
   /**
    * Systems whose present files tell the builds.
    *
-   * @param release null to judge the build of the newest run
+   * @param release null to judge the build of the newest result
    * @param baseline null if there is none, or only its stored results
    * @param digests gives the digest of a system's files
    */
@@ -241,8 +241,7 @@ public final class Gate {
     List<RuleResult> nightly = new ArrayList<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
     Map<Build, BuildResults> baselines = new HashMap<>();
-    List<Build> subjects =
-        rules.stream().map(d -> build(d.scope().system(), store.runs())).toList();
+    List<Build> subjects = rules.stream().map(d -> build(d.scope().system(), store)).toList();
     for (Build build : new LinkedHashSet<>(subjects)) {
       BuildResults now = BuildResults.of(build, false, store, this::judge);
       BuildResults before = baseline(now, earlier);
@@ -271,8 +270,8 @@ public final class Gate {
       var rule = rules.get(i).on(now.build().system(), named.baseline(), before.build().digest());
       List<RuleResult> findings;
       if (now.build().digest().isEmpty() && now.build().runs() == 0 && !store.runs().isEmpty()) {
-        String message =
-            "no run is of this system. There are: %s.".formatted(Build.describe(store.runs()));
+        String others = Build.describe(Build.all(store, _ -> true));
+        String message = "no result is of this system. There are: %s.".formatted(others);
         findings = List.of(rule.scope().result("system", false, message));
       } else {
         List<RuleResult> opinions = secondOpinion.evaluate(rule, now);
@@ -318,10 +317,7 @@ public final class Gate {
         ruleResults.stream().allMatch(RuleResult::held),
         releases.values().stream().mapToInt(each -> each.runs().size()).sum(),
         releases.keySet().stream().filter(b -> b.runs() > 0 || !b.digest().isEmpty()).toList(),
-        Build.all(
-            store.runs().stream()
-                .filter(run -> subjects.stream().noneMatch(b -> b.made(run)))
-                .toList()),
+        Build.all(store, one -> subjects.stream().noneMatch(one::isSame)),
         baselines.values().stream()
             .filter(b -> !b.equals(BuildResults.NONE))
             .map(BuildResults::build)
@@ -357,21 +353,22 @@ public final class Gate {
   }
 
   /** Returns the build that a rule on a system is judged by. */
-  private Build build(String system, List<StoredRun> runs) {
+  private Build build(String system, ResultStore store) {
     String release = named.release();
     if (release != null) {
-      return present(Scope.names(system, release) ? release : system, runs);
+      return present(Scope.names(system, release) ? release : system, store);
     }
-    return Build.newest(system, runs)
+    return Build.all(store, one -> Scope.names(system, one.system())).stream()
+        .findFirst()
         .orElse(new Build(system.isEmpty() ? ANY_SYSTEM : system, "", "", "", 0));
   }
 
-  private Build present(String system, List<StoredRun> runs) {
+  private Build present(String system, ResultStore store) {
     String digest = named.digests().apply(system);
     if (!Digests.identifies(digest)) {
       throw new UsageException(unidentified(system));
     }
-    return Build.of(system, digest, runs);
+    return Build.of(system, digest, store);
   }
 
   private static String unidentified(String system) {
@@ -383,19 +380,17 @@ public final class Gate {
   private BuildResults baseline(BuildResults release, ResultStore earlier) {
     Set<RunInfo> own = release.runs().stream().map(JudgedRun::info).collect(toSet());
     ResultStore others = earlier.only(run -> !own.contains(run.info()));
-    List<StoredRun> runs = others.runs();
     String system = named.baseline();
 
-    // Other runs of the release, in a store that is kept, must not take the earlier build's place.
-    List<StoredRun> foreign = runs.stream().filter(run -> !release.build().made(run)).toList();
-    if (system == null && Build.all(foreign).size() > 1) { // one may be a rejected candidate
+    // Results of the release, in a store that is kept, must not take the earlier build's place.
+    List<Build> foreign = Build.all(others, one -> !one.isSame(release.build()));
+    if (system == null && foreign.size() > 1) { // one may be a rejected candidate
       throw new UsageException(
           "The baseline must be one build, and its directory has several: %s."
               .formatted(Build.describe(foreign)));
     }
-    return (system == null
-            ? Build.newest("", foreign.isEmpty() ? runs : foreign)
-            : Optional.of(present(system, runs)))
+    List<Build> stored = foreign.isEmpty() ? Build.all(others, one -> one.runs() > 0) : foreign;
+    return (system == null ? stored.stream().findFirst() : Optional.of(present(system, others)))
         .map(build -> BuildResults.of(build, true, others, this::judge))
         .orElse(BuildResults.NONE);
   }

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.AuditInfo;
@@ -70,6 +72,23 @@ record ResultStore(
   ResultStore only(Predicate<StoredRun> wanted) {
     return new ResultStore(
         runs.stream().filter(wanted).toList(), explorations, conformance, baselines);
+  }
+
+  /** Returns the start and the build of each result. A running cluster's answers tell no build. */
+  Stream<Map.Entry<String, Build>> origins() {
+    return Streams.concat(
+        runs.stream().map(StoredRun::origin),
+        explorations.values().stream()
+            .map(ExplorationResults::subject)
+            .map(one -> Build.origin(one.spec().system(), one.digest(), one.startedAt(), 0)),
+        conformance.values().stream()
+            .filter(one -> !one.build().isEmpty())
+            .map(one -> Build.origin(one.system(), digest(one), one.startedAt(), 0)));
+  }
+
+  /** Returns the digest of the files that were compared, without that of their settings. */
+  static String digest(ConformanceReport report) {
+    return report.build().split("\\+", -1)[0];
   }
 
   boolean isEmpty() {

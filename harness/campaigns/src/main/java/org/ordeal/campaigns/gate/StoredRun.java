@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.FaultRequest;
@@ -61,9 +62,9 @@ record StoredRun(Path path, RunInfo info) {
             names.distinct().sorted().toList());
   }
 
-  /** Returns whether the run is of a system; {@code rocketmq} stands for each of its versions. */
-  boolean isOf(String system) {
-    return Scope.names(system, info.system());
+  /** Returns the start of the run, with its build. */
+  Map.Entry<String, Build> origin() {
+    return Build.origin(info.system(), info.systemDigest(), info.origin().startedAt(), 1);
   }
 
   /** Returns a sentence for each Toxiproxy server that the run has recorded. */

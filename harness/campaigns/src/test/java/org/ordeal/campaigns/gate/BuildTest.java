@@ -97,7 +97,7 @@ class BuildTest {
     for (String system : List.of("rocketmq:5.1.0", "rocketmq:5.5.0")) {
       new FakeRun().system(system, "", "2026-12-01T10:00:00Z").writeTo(store);
     }
-    assertThat(Build.all(ResultStore.below(List.of(store)).runs()))
+    assertThat(Build.all(ResultStore.below(List.of(store)), _ -> true))
         .extracting(Build::system)
         .containsExactlyInAnyOrder("rocketmq:5.1.0", "rocketmq:5.5.0");
   }

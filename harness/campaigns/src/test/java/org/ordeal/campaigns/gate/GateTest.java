@@ -47,6 +47,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.reports.ConformanceReport;
 
 class GateTest {
   private static final String POLICY =
@@ -115,6 +116,7 @@ class GateTest {
 
   private List<InconclusiveReason> inconclusive = List.of();
   private List<String> exploreNotes = List.of();
+  private String exploredAt = "";
 
   private void explored(String digest, Verdict verdict, long images, FailureGroup... groups)
       throws IOException {
@@ -127,7 +129,7 @@ class GateTest {
             Requirement.DOCUMENTED,
             Duration.ofSeconds(images),
             images);
-    var subject = new ExploredBroker(spec, digest, "");
+    var subject = new ExploredBroker(spec, digest, exploredAt);
     var effort = new ExplorationResults.Effort(images, 1, 1, List.of(), Obligations.NONE, Map.of());
     Documents.write(
         Files.createTempDirectory(
@@ -249,6 +251,43 @@ class GateTest {
 
     explored("aa11", Verdict.FAIL, 500);
     assertThat(refusals(POLICY)).hasSize(1);
+  }
+
+  /** The store is kept, and has the passed runs of the build aa11 from 1 December. */
+  @ParameterizedTest
+  @CsvSource({"2026-12-02T00:00:00Z, bb22, false", "2026-11-30T00:00:00Z, aa11, true"})
+  void shouldJudgeANewerBuildThatHasOnlyAnExploration(String at, String judged, boolean open)
+      throws IOException {
+    exploredAt = at;
+    explored("bb22", Verdict.FAIL, 500);
+
+    assertJudges(judged, open);
+  }
+
+  /** A build is empty for a running cluster, and has a plus for other settings. */
+  @ParameterizedTest
+  @CsvSource({
+    "2026-12-02T00:00:00Z, bb22, bb22, false",
+    "2026-12-02T00:00:00Z, bb22+ff, bb22, false",
+    "2026-12-02T00:00:00Z, aa11+ff, aa11, true",
+    "2026-12-02T00:00:00Z, '', aa11, true",
+    "2026-11-30T00:00:00Z, bb22, aa11, true"
+  })
+  void shouldJudgeANewerBuildThatHasOnlyConformance(
+      String at, String build, String judged, boolean open) throws IOException {
+    Documents.save(
+        store.resolve("conformance").resolve(ConformanceReport.FILE),
+        new ConformanceReport("reference", build, at, 0, List.of(), List.of()));
+
+    assertJudges(judged, open);
+  }
+
+  private void assertJudges(String digest, boolean open) throws IOException {
+    Path policy = Files.writeString(store.resolve("policy.yaml"), POLICY);
+    GateResult decision = FakeRun.gate().decide(policy, List.of(store), List.of());
+
+    assertThat(decision.judged()).extracting(Build::digest).containsExactly(digest);
+    assertThat(decision.open()).isEqualTo(open);
   }
 
   @Test

@@ -77,7 +77,7 @@ public final class GateCommand extends Subcommand {
   @Option(
       names = "--system",
       paramLabel = "SYSTEM",
-      description = "The build to judge. Default: that of the newest run.")
+      description = "The build to judge. Default: that of the newest result.")
   @Nullable String system;
 
   @Option(names = "--policy", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}.")
