@@ -23,6 +23,7 @@ import org.ordeal.cluster.systems.Digests;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
 
 /** Compiles the classes in which a mutant differs from the reference broker. */
 public final class MutantBuild {
@@ -104,15 +105,14 @@ public final class MutantBuild {
    */
   static Path source(String mutant, Subject.Edit edit) throws IOException {
     Path name = Path.of(edit.file()).getFileName();
-    try (Stream<Path> files = Files.walk(Subjects.sources().resolve("main/java"))) {
-      List<Path> found = files.filter(file -> file.endsWith(name)).toList();
-      if (found.size() != 1) {
-        throw new UsageException(
-            "The mutant %s does not fit: the broker has %d files named %s, and it must have one."
-                .formatted(mutant, found.size(), name));
-      }
-      return found.getFirst();
+    List<Path> sources = FileTree.files(Subjects.sources().resolve("main/java"));
+    List<Path> found = sources.stream().filter(file -> file.endsWith(name)).toList();
+    if (found.size() != 1) {
+      throw new UsageException(
+          "The mutant %s does not fit: the broker has %d files named %s, and it must have one."
+              .formatted(mutant, found.size(), name));
     }
+    return found.getFirst();
   }
 
   /** Applies an edit. White space counts as in Java: it may be wrapped in another way. */

@@ -50,10 +50,6 @@ public record Build(String system, String digest, String from, String to, int ru
         .orElse(bare);
   }
 
-  boolean made(StoredRun run) {
-    return isSame(run.origin().getValue());
-  }
-
   boolean isSame(Build other) {
     return identity().equals(other.identity());
   }

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.ordeal.model.store.FileTree;
 
 /**
@@ -43,11 +42,8 @@ final class Layer {
 
   /** Adds copies of all files below a directory; if the source is a file, of that file. */
   Layer tree(String path, Path source) throws IOException {
-    try (Stream<Path> files = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
-      files
-          .filter(Files::isRegularFile)
-          .forEach(file -> file(path + "/" + source.relativize(file), file));
-    }
+    FileTree.files(source, FileVisitOption.FOLLOW_LINKS)
+        .forEach(file -> file(path + "/" + source.relativize(file), file));
     return this;
   }
 

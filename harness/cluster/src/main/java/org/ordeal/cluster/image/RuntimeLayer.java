@@ -111,12 +111,10 @@ final class RuntimeLayer {
         FileTree.delete(scratch);
       }
     }
-    Set<Path> libraries;
-    try (Stream<Path> files = Files.walk(runtime)) {
-      libraries =
-          SharedLibraries.neededBy(
-              files.filter(file -> file.toString().matches(".*(\\.so|/bin/java)")).toList());
-    }
+    Stream<Path> binaries =
+        FileTree.files(runtime).stream()
+            .filter(one -> one.toString().matches(".*(\\.so|/bin/java)"));
+    Set<Path> libraries = SharedLibraries.neededBy(binaries.toList());
     libraries.removeIf(library -> library.normalize().startsWith(runtime));
     return new Layer(cache)
         .tree(HOME, runtime)

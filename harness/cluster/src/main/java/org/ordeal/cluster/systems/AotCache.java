@@ -140,9 +140,7 @@ public record AotCache(Path directory) {
     try {
       Path made = work.resolve("nodes.aot");
       if (process.waitFor(TIMEOUT) && process.exitValue() == 0 && Files.exists(made)) {
-        try (FileChannel written = FileChannel.open(made)) {
-          written.force(true);
-        }
+        FileTree.sync(made);
         Files.move(made, file(), StandardCopyOption.ATOMIC_MOVE);
         return;
       }

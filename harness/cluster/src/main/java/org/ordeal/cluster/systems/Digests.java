@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.commons.lang3.function.Failable;
+import org.ordeal.model.store.FileTree;
 
 /** Identity of a build: a digest over names and bytes of its files. */
 public final class Digests {
@@ -52,11 +52,8 @@ public final class Digests {
     try {
       for (Path entry : classPath) {
         if (Files.isDirectory(entry)) {
-          try (Stream<Path> below = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
-            below
-                .filter(Files::isRegularFile)
-                .forEach(file -> files.put(entry.relativize(file).toString(), file));
-          }
+          FileTree.files(entry, FileVisitOption.FOLLOW_LINKS)
+              .forEach(file -> files.put(entry.relativize(file).toString(), file));
         } else {
           files.put(String.valueOf(entry.getFileName()), entry);
         }

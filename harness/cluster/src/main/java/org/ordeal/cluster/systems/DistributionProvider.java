@@ -19,6 +19,7 @@ import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.FileTree;
 
 /** {@code dist:<directory>}: an unpacked binary release of RocketMQ, or of a build of it. */
 public final class DistributionProvider implements SystemProvider {
@@ -107,8 +108,8 @@ public final class DistributionProvider implements SystemProvider {
     if (!Files.isDirectory(conf)) {
       return texts;
     }
-    try (Stream<Path> files = Files.walk(conf, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+    try {
+      for (Path file : FileTree.files(conf, FileVisitOption.FOLLOW_LINKS)) {
         try {
           texts.put(release.relativize(file).toString(), Files.readString(file));
         } catch (CharacterCodingException binary) {

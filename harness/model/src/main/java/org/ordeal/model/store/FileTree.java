@@ -2,6 +2,8 @@ package org.ordeal.model.store;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -9,18 +11,17 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists, copies and deletes directory trees. */
+/** Lists, copies, syncs and deletes directory trees. */
 public final class FileTree {
 
   private FileTree() {}
 
   /** Deletes a directory with all that is in it, links not followed; nothing where it is not. */
   public static void delete(Path root) throws IOException {
-    if (!Files.exists(root)) {
-      return;
+    if (Files.exists(root)) {
+      long ignored = empty(root);
+      Files.deleteIfExists(root);
     }
-    long ignored = empty(root);
-    Files.deleteIfExists(root);
   }
 
   /**
@@ -67,6 +68,24 @@ public final class FileTree {
       return Files.move(Files.write(draft, bytes), file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(draft);
+    }
+  }
+
+  /** Returns the regular files below a directory, in any order; for a file, that file. */
+  public static List<Path> files(Path root, FileVisitOption... options) throws IOException {
+    try (Stream<Path> all = Files.walk(root, options)) {
+      return all.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  /** Makes a file durable, or a directory with all that is in it; nothing where it is not. */
+  public static void sync(Path root) throws IOException {
+    try (Stream<Path> all = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
+      for (Path path : all.toList()) {
+        try (FileChannel channel = FileChannel.open(path)) {
+          channel.force(true);
+        }
+      }
     }
   }
 
