@@ -14,11 +14,13 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.LogOperations;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.CommitLogTail;
 import org.ordeal.runner.load.StoreSearch;
@@ -55,6 +57,9 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   /**
    * Makes the files of each log before the one with the first probe older than the retention time,
    * so that brokers delete them: during the load, or before it if an old store is required.
+   *
+   * <p>Syncs the queues of the old messages first, as the kernel would have done long ago. Else a
+   * power loss takes entries that no broker can rebuild, because their messages have expired.
    */
   void backdate(RunFacts facts) throws InterruptedException {
     if (plan.store().pastBytes() == 0
@@ -70,6 +75,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
               Optional::isPresent);
       try {
         if (probed.isPresent()) { // A replica that copies nothing is reported as such.
+          FileTree.sync(node.store().resolve("consumequeue").resolve(LogOperations.PAST));
           old.put(node.name(), CommitLogTail.before(probed.get()));
         }
       } catch (IOException refused) {
