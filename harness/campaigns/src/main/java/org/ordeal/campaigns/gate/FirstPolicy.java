@@ -189,7 +189,7 @@ public final class FirstPolicy {
       own.putIfAbsent(Configuration.RESERVED_HOURS, "72"); // With this key, a run ages no file.
       sections.put("omitted", "files that expire with RocksDB, because of the defect stays-full");
     }
-    if (dledger || defects(cluster).contains("unsynced-queues")) {
+    if (defects(cluster).contains("unsynced-queues")) {
       sections.put("omitted", "a power loss soon after a kill (defect unsynced-queues)");
     }
     rule("transitions", name, stage, cluster.withProperties(own))

@@ -1175,7 +1175,7 @@
     status: UNREPORTED
     upstream: "#678 describes another way in which the checkpoint gets ahead of the queues."
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}
-  configuration: {topologies: [single, async-master, sync-master, controller]}
+  configuration: {}
   signatures:
     stores: [hidden-message, moved-message, reused-offset]
     runs:
@@ -1193,7 +1193,7 @@
   analysis:
     effect: Synced messages become unreadable if the power fails within 30 s after a kill, and the log has just begun a new file.
     cause: "`ConsumeQueue.recover` treats entries that are only in the page cache as synced. The checkpoint then moves past them, so the next recovery does not rebuild them."
-    seen: With small files and idle queues, it hid 65 of 193 messages.
+    seen: With small files and idle queues, it hid 65 of 193 messages. In one run with DLedger, it hid 116 of 282.
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, nameServers: 1, properties: {mappedFileSizeCommitLog: "262144"}}
@@ -1207,7 +1207,7 @@
       title: 进程被杀后再断电，队列丢失条目
       effect: 如果进程被杀后 30 秒内断电，且日志刚开始一个新文件，已刷盘的消息将无法读取。
       cause: "`ConsumeQueue.recover` 把页缓存中的条目当作已刷盘，检查点因此越过它们。"
-      seen: 使用小文件和空闲队列时，193 条消息中有 65 条无法读取。
+      seen: 使用小文件和空闲队列时，193 条消息中有 65 条无法读取。在一次 DLedger 运行中，282 条消息中有 116 条无法读取。
       remedy: 尚无已知对策。从源码看，启动前执行 sync 可以避免。
       needs: 30 秒内先后发生进程被杀、CommitLog 切换文件和断电。
       guarantee: *crash-zh

@@ -182,6 +182,21 @@ class SameCauseTest {
         .contains("412#29", "5444ms-25#2");
   }
 
+  /** A real run, in which the power of all brokers failed 12 s after their start from a kill. */
+  @ParameterizedTest
+  @CsvSource({"main - [BUG], true", "ReputMessageService - [BUG], false"})
+  void shouldKnowUnsyncedQueuesWithDledgerOnlyIfTheRecoveryMetTheGap(String line, boolean known)
+      throws IOException {
+    FileTree.copy(Path.of("src/test/signatures/unsynced-dledger-queues"), directory);
+    Path evidence = directory.resolve("evidence.json");
+    Files.writeString(evidence, Files.readString(evidence).replace("main - [BUG]", line));
+
+    assertThat(judge(directory).failures())
+        .filteredOn(one -> one.anomalies().containsKey(AnomalyKind.UNREADABLE))
+        .extracting(one -> one.known() == null ? "new" : one.known().id())
+        .containsExactly(known ? "unsynced-queues" : "new");
+  }
+
   /** Judges a real run of {@code src/test/signatures} with other lines in its history. */
   private Results edited(String name, UnaryOperator<String> line) throws IOException {
     FileTree.copy(Path.of("src/test/signatures", name), directory);
