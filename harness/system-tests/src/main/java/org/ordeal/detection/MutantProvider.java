@@ -1,7 +1,6 @@
 package org.ordeal.detection;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,23 +59,10 @@ public final class MutantProvider implements SystemProvider {
   /** Returns the classes of this very build of a mutant; another process may make them as well. */
   private static Path classes(Subject subject, String digest) {
     Path builds = builds();
-    Path build = builds.resolve(subject.id() + "-" + digest);
-    if (Files.isDirectory(build)) {
-      return build;
-    }
     try {
-      Files.createDirectories(builds);
-      Path place = Files.createTempDirectory(builds, "build");
-      Path classes = MutantBuild.compile(subject, ReferenceProvider.classPath(), place);
-      try {
-        Files.move(classes, build);
-      } catch (IOException madeByAnother) {
-        if (!Files.isDirectory(build)) {
-          throw madeByAnother;
-        }
-      }
-      FileTree.delete(place);
-      return build;
+      return FileTree.cached(
+          builds.resolve(subject.id() + "-" + digest),
+          scratch -> MutantBuild.compile(subject, ReferenceProvider.classPath(), scratch));
     } catch (IOException unwritable) {
       throw new EnvironmentException(
           "Mutants cannot be compiled in %s: %s.".formatted(builds, unwritable.getMessage()),

@@ -1,9 +1,5 @@
 package org.ordeal.reports.html;
 
-import static com.google.common.io.Resources.getResource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.io.Resources;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.loader.ClasspathLoader;
 import java.io.IOException;
@@ -17,6 +13,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.history.format.TextFiles;
 
 /**
@@ -145,11 +143,8 @@ public final class Templates {
   }
 
   /** Joins resources. A browser drops carriage returns before it compares a script's digest. */
-  private static String resource(String... names) throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (String name : names) {
-      text.append(Resources.toString(getResource(Templates.class, name), UTF_8)).append('\n');
-    }
-    return text.toString().replace("\r", "");
+  private static String resource(String... names) {
+    var texts = Stream.of(names).map(name -> TextFiles.resource(Templates.class, name) + "\n");
+    return texts.collect(Collectors.joining()).replace("\r", "");
   }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -147,17 +146,9 @@ public record ImageProvider(Path cache) implements SystemProvider {
             .withCmd("none")
             .exec()
             .getId();
-    try {
-      Files.createDirectories(cache);
-      Path beside = Files.createTempDirectory(cache, "taking");
-      try (InputStream archive =
-          client.copyArchiveFromContainerCmd(container, home + "/lib").exec()) {
-        unpack(archive, beside);
-        Files.move(beside, kept, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        FileTree.delete(beside);
-      }
-      return kept;
+    try (InputStream archive =
+        client.copyArchiveFromContainerCmd(container, home + "/lib").exec()) {
+      return FileTree.cached(kept, scratch -> unpack(archive, scratch));
     } catch (NotFoundException absent) {
       throw new UsageException("The image %s has no %s/lib.".formatted(reference, home), absent);
     } catch (IOException failed) {
@@ -175,7 +166,7 @@ public record ImageProvider(Path cache) implements SystemProvider {
    *
    * @param into gets a folder {@code lib}
    */
-  static void unpack(InputStream archive, Path into) throws IOException {
+  static Path unpack(InputStream archive, Path into) throws IOException {
     Path lib = Files.createDirectory(into.resolve("lib"));
     TarArchiveInputStream entries = new TarArchiveInputStream(archive);
     for (TarArchiveEntry entry = entries.getNextEntry();
@@ -186,5 +177,6 @@ public record ImageProvider(Path cache) implements SystemProvider {
         Files.copy(entries, lib.resolve(jar.group(1)));
       }
     }
+    return into;
   }
 }

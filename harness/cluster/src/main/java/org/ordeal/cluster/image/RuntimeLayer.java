@@ -1,10 +1,8 @@
 package org.ordeal.cluster.image;
 
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -90,27 +88,7 @@ final class RuntimeLayer {
         Files.createDirectories(cache)
             .toRealPath()
             .resolve("jre-%08x".formatted(origin.hashCode()));
-    if (!Files.exists(runtime)) {
-      Path scratch = Files.createTempDirectory(cache, "linking");
-      try {
-        if (Files.isExecutable(program())) {
-          jlink(scratch.resolve("jre"), extent);
-        } else {
-          copyOwnRuntime(scratch.resolve("jre"));
-        }
-        for (String name : WINDOW_SYSTEM) {
-          Files.deleteIfExists(scratch.resolve("jre/lib").resolve(name));
-        }
-        Files.move(scratch.resolve("jre"), runtime, StandardCopyOption.ATOMIC_MOVE);
-      } catch (FileSystemException e) {
-        // Another harness may have been faster.
-        if (!Files.exists(runtime)) {
-          throw e;
-        }
-      } finally {
-        FileTree.delete(scratch);
-      }
-    }
+    FileTree.cached(runtime, scratch -> link(scratch.resolve("jre"), extent));
     Stream<Path> binaries =
         FileTree.files(runtime).stream()
             .filter(one -> one.toString().matches(".*(\\.so|/bin/java)"));
@@ -124,6 +102,18 @@ final class RuntimeLayer {
         .text("/etc/nsswitch.conf", "hosts: files dns\n")
         .directory("/tmp", "777", "")
         .directory("/data", "755", USER);
+  }
+
+  private static Path link(Path runtime, Extent extent) throws IOException {
+    if (Files.isExecutable(program())) {
+      jlink(runtime, extent);
+    } else {
+      copyOwnRuntime(runtime);
+    }
+    for (String name : WINDOW_SYSTEM) {
+      Files.deleteIfExists(runtime.resolve("lib").resolve(name));
+    }
+    return runtime;
   }
 
   /** Copies the runtime of a release, which was linked already and has no {@code jlink}. */

@@ -15,6 +15,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.FileTree;
 
 /**
  * {@code reference}: the broker of this project, as it was built last.
@@ -100,8 +101,7 @@ public final class ReferenceProvider implements SystemProvider {
    */
   private static Path ownClasses(Path target) {
     Path classes = target.resolve("classes");
-    try (Stream<Path> files = Files.list(target);
-        Stream<Path> compiled = Files.isDirectory(classes) ? Files.walk(classes) : Stream.of()) {
+    try (Stream<Path> files = Files.list(target)) {
       List<Path> jars =
           files
               .filter(
@@ -111,10 +111,8 @@ public final class ReferenceProvider implements SystemProvider {
         return classes;
       }
       long packaged = jars.getFirst().toFile().lastModified();
-      boolean stale =
-          compiled
-              .filter(Files::isRegularFile)
-              .anyMatch(file -> file.toFile().lastModified() > packaged);
+      List<Path> compiled = Files.isDirectory(classes) ? FileTree.files(classes) : List.of();
+      boolean stale = compiled.stream().anyMatch(file -> file.toFile().lastModified() > packaged);
       return stale ? classes : jars.getFirst();
     } catch (IOException | UncheckedIOException e) {
       return classes;

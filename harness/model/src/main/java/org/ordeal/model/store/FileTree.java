@@ -3,6 +3,7 @@ package org.ordeal.model.store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -69,6 +70,32 @@ public final class FileTree {
     } finally {
       Files.deleteIfExists(draft);
     }
+  }
+
+  /** Fills a directory that is to be cached. */
+  public interface Maker {
+    /** Works in an empty directory, and returns that directory or one below it. */
+    Path make(Path scratch) throws IOException;
+  }
+
+  /**
+   * Returns a directory, which is made unless it exists. It appears whole or not at all. Safe for
+   * concurrent commands: the first to finish wins.
+   */
+  public static Path cached(Path directory, Maker maker) throws IOException {
+    if (!Files.exists(directory)) {
+      Path scratch = Files.createTempDirectory(Files.createDirectories(directory.getParent()), "");
+      try {
+        Files.move(maker.make(scratch), directory, StandardCopyOption.ATOMIC_MOVE);
+      } catch (FileSystemException perhapsTooLate) {
+        if (!Files.exists(directory)) {
+          throw perhapsTooLate;
+        }
+      } finally {
+        delete(scratch);
+      }
+    }
+    return directory;
   }
 
   /** Returns the regular files below a directory, in any order; for a file, that file. */

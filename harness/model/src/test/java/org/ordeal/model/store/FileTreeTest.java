@@ -2,6 +2,7 @@ package org.ordeal.model.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,29 @@ class FileTreeTest {
   void shouldEmptyADirectoryAndCountOnlyItsFiles() throws IOException {
     assertThat(FileTree.empty(root)).isEqualTo(2);
     assertThat(root).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldKeepTheDirectoryOfAFasterCommandAndLeaveNoScratch() throws IOException {
+    Path wanted = root.resolve("cache/entry");
+
+    FileTree.cached(
+        wanted,
+        scratch -> {
+          FileTree.cached(wanted, other -> Files.createFile(other.resolve("first")).getParent());
+          return Files.createFile(scratch.resolve("second")).getParent();
+        });
+
+    assertThat(FileTree.files(root.resolve("cache"))).containsExactly(wanted.resolve("first"));
+  }
+
+  @Test
+  void shouldCacheNothingIfTheWorkFails() {
+    Path wanted = root.resolve("cache/entry");
+
+    assertThatThrownBy(() -> FileTree.cached(wanted, scratch -> scratch.resolve("absent")))
+        .isInstanceOf(IOException.class);
+    assertThat(root.resolve("cache")).isEmptyDirectory();
   }
 
   /** Not every broker has the directory that a run wants to sync. */
