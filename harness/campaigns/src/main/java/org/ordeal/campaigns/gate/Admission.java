@@ -57,15 +57,15 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     return ruleResults;
   }
 
-  /** Returns the failed cases that nightly rules of conformance have left in the store. */
-  Stream<RuleResult> ofNightlyCases() {
+  /** Returns the failures that the stored results show for the rules that were not asked for. */
+  List<RuleResult> failuresOutside(List<PolicyRule> asked) {
     String system = release.build().system();
+    BuildResults admitted = release.admittedBy(this);
     return policy.rules().stream()
-        .filter(rule -> rule instanceof ConformanceRule && rule.scope().nightly())
-        .filter(
-            rule -> !release.conformance().isEmpty() && Scope.names(rule.scope().system(), system))
-        .flatMap(rule -> rule.on(system, null, "").evaluate(release, baseline).stream())
-        .filter(result -> result.status() == Status.FAIL);
+        .filter(rule -> !asked.contains(rule) && rule.scope().isPossibleOn(system))
+        .flatMap(rule -> rule.on(system, null, "").evaluate(admitted, baseline).stream())
+        .filter(result -> result.status() == Status.FAIL)
+        .toList();
   }
 
   /** Returns the same run, with the way in which its failure is accepted, if it is. */

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,30 +25,21 @@ public record Build(String system, String digest, String from, String to, int ru
     Map<String, Build> builds = new LinkedHashMap<>();
     store
         .origins()
-        .sorted(Map.Entry.<String, Build>comparingByKey().reversed())
-        .map(Map.Entry::getValue)
+        .sorted(Comparator.comparing(Origin::startedAt).reversed())
+        .map(Origin::build)
         .filter(wanted)
         .forEach(one -> builds.merge(one.identity(), one, Build::withEarlier));
     return List.copyOf(builds.values());
   }
 
-  /** Returns the start of one result, in ISO 8601, with the build that this result alone shows. */
-  static Map.Entry<String, Build> origin(String system, String digest, String startedAt, int runs) {
-    String date = startedAt.split("T", -1)[0];
-    return Map.entry(startedAt, new Build(system, digest, date, date, runs));
-  }
-
   private Build withEarlier(Build other) {
-    return new Build(system, digest, other.from, to, runs + other.runs);
+    return new Build(system, digest, other.from, to.isEmpty() ? other.to : to, runs + other.runs);
   }
 
   /** Returns a build that is known by its files, with those results of a store that it made. */
   static Build of(String system, String digest, ResultStore store) {
     Build bare = new Build(system, digest, "", "", 0);
-    return all(store, bare::isSame).stream()
-        .map(found -> new Build(system, digest, found.from, found.to, found.runs))
-        .findFirst()
-        .orElse(bare);
+    return all(store, bare::isSame).stream().reduce(bare, Build::withEarlier);
   }
 
   boolean isSame(Build other) {

@@ -1,6 +1,7 @@
 package org.ordeal.campaigns.gate;
 
 import static java.util.stream.Collectors.joining;
+import static org.ordeal.reports.ConformanceReport.Comparison.isWrong;
 
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Maps;
@@ -91,10 +92,12 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
     return Maps.uniqueIndex(suite.cases(), ConformanceCase::id);
   }
 
-  /** Returns the decided results by the id of their case. */
+  /** Returns the decided results by the id of their case. One wrong answer decides a case too. */
   private ImmutableListMultimap<String, Case> results(BuildResults build) {
     var all = reports(build).values().stream().flatMap(report -> report.cases().stream());
-    return Multimaps.index(all.filter(result -> result.outcome().decided()).toList(), Case::id);
+    var known =
+        all.filter(one -> one.outcome().decided() || isWrong(one.comparison().differences()));
+    return Multimaps.index(known.toList(), Case::id);
   }
 
   /** Returns the results that stand against a build. Only a flaky one yields to a pass. */

@@ -133,7 +133,7 @@ public final class Gate {
   /**
    * Systems whose present files tell the builds.
    *
-   * @param release null to judge the build of the newest result
+   * @param release null to judge the build with the newest {@link Origin}
    * @param baseline null if there is none, or only its stored results
    * @param digests gives the digest of a system's files
    */
@@ -163,7 +163,8 @@ public final class Gate {
   }
 
   /**
-   * Asks only for some rules of the policy. A failed run of any other rule still closes the gate.
+   * Asks only for some rules of the policy. A stored failure of any other rule still closes the
+   * gate.
    *
    * @param patterns names of rules, in which {@code *} is any text, {@code stage-N}, {@code
    *     nightly}, or {@code line-N} for a rule without a name; empty for all but the nightly rules
@@ -227,18 +228,19 @@ public final class Gate {
       }
     }
     String release = named.release();
+    List<PolicyRule> guarantees = rules.stream().filter(PolicyRule::isGuarantee).toList();
     if (release != null
-        && policy.rules().stream()
-            .noneMatch(d -> d.isGuarantee() && Scope.names(d.scope().system(), release))) {
+        && (guarantees.isEmpty() ? rules : guarantees)
+            .stream().noneMatch(rule -> Scope.names(rule.scope().system(), release))) {
       throw new UsageException(
-          "No guarantee of %s is about %s. Remove 'system' from the entries of 'guarantees'."
+          "No guarantee of %s that was asked for is about %s. Remove 'system' from the rules."
               .formatted(policy.name(), release));
     }
     ResultStore store = ResultStore.below(results).only(wanted);
     ResultStore earlier =
         ResultStore.below(named.baseline() == null ? baseline : store.baselines());
     List<RuleResult> ruleResults = new ArrayList<>();
-    List<RuleResult> nightly = new ArrayList<>();
+    List<RuleResult> unasked = new ArrayList<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
     Map<Build, BuildResults> baselines = new HashMap<>();
     List<Build> subjects = rules.stream().map(d -> build(d.scope().system(), store)).toList();
@@ -252,7 +254,7 @@ public final class Gate {
         ruleResults.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
       }
       ruleResults.addAll(admission.evaluate());
-      nightly.addAll(part.isEmpty() ? admission.ofNightlyCases().toList() : List.of());
+      unasked.addAll(admission.failuresOutside(rules));
     }
     boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     List<RuleResult> admissions = new ArrayList<>(ruleResults);
@@ -292,9 +294,9 @@ public final class Gate {
         work.stream().filter(Work::baseline).forEach(comparisons::add);
       }
     }
-    ruleResults.forEach(told -> nightly.removeIf(one -> one.message().equals(told.message())));
-    ruleResults.addAll(nightly);
-    admissions.addAll(nightly);
+    ruleResults.forEach(told -> unasked.removeIf(one -> one.message().equals(told.message())));
+    ruleResults.addAll(unasked);
+    admissions.addAll(unasked);
     List<String> untested = Omissions.of(policy, rules, releases.values());
     List<String> asked =
         Stream.concat(part.stream(), Stream.ofNullable(topology).map(Topology::label))

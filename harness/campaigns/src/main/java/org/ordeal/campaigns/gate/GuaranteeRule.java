@@ -326,6 +326,14 @@ record GuaranteeRule(
       uncounted.accept("a run with holds cannot test a limit on exposure");
       return 0;
     }
+    if (!scope.entry().flag("hardened").orElse(true)
+        && !scope
+            .properties()
+            .keySet()
+            .containsAll(run.info().spec().cluster().settings().keySet())) {
+      uncounted.accept("the run had further properties, and the rule says 'hardened: false'");
+      return 0;
+    }
     Topology topology = run.info().topology();
     long size = nodes.orElse((long) topology.defaultNodes());
     int had = run.info().spec().cluster().groupSize();

@@ -26,12 +26,14 @@ import org.ordeal.reports.ConformanceReport;
  *
  * @param runs without audits, which judge no build, and without runs of mutants and known bugs,
  *     which are broken on purpose
+ * @param candidates for each store, the last build that a gate has begun to test
  * @param baselines the directories that {@link Work} for a baseline has filled; not searched
  */
 record ResultStore(
     List<StoredRun> runs,
     Map<Path, ExplorationResults> explorations,
     Map<Path, ConformanceReport> conformance,
+    Map<Path, Origin> candidates,
     List<Path> baselines) {
 
   static final String BASELINE = "gate-baseline";
@@ -62,28 +64,27 @@ record ResultStore(
             .filter(run -> !run.info().runtime().equals(AuditInfo.RUNTIME))
             .toList(),
         read(found, ExplorationResults.FILE, ExplorationResults::read),
-        read(
-            found,
-            ConformanceReport.FILE,
-            each -> Documents.read(each.resolve(ConformanceReport.FILE), ConformanceReport.class)),
+        read(found, ConformanceReport.FILE, ConformanceReport.class),
+        read(found, Origin.FILE, Origin.class),
         baselines);
   }
 
   ResultStore only(Predicate<StoredRun> wanted) {
     return new ResultStore(
-        runs.stream().filter(wanted).toList(), explorations, conformance, baselines);
+        runs.stream().filter(wanted).toList(), explorations, conformance, candidates, baselines);
   }
 
-  /** Returns the start and the build of each result. A running cluster's answers tell no build. */
-  Stream<Map.Entry<String, Build>> origins() {
+  /** Returns the origin of each result and candidate. A running cluster's answers tell no build. */
+  Stream<Origin> origins() {
     return Streams.concat(
+        candidates.values().stream(),
         runs.stream().map(StoredRun::origin),
         explorations.values().stream()
             .map(ExplorationResults::subject)
-            .map(one -> Build.origin(one.spec().system(), one.digest(), one.startedAt(), 0)),
+            .map(one -> new Origin(one.spec().system(), one.digest(), one.startedAt(), 0)),
         conformance.values().stream()
             .filter(one -> !one.build().isEmpty())
-            .map(one -> Build.origin(one.system(), digest(one), one.startedAt(), 0)));
+            .map(one -> new Origin(one.system(), digest(one), one.startedAt(), 0)));
   }
 
   /** Returns the digest of the files that were compared, without that of their settings. */
@@ -93,6 +94,10 @@ record ResultStore(
 
   boolean isEmpty() {
     return runs.isEmpty() && explorations.isEmpty() && conformance.isEmpty();
+  }
+
+  private static <T> Map<Path, T> read(Set<Path> found, String file, Class<T> type) {
+    return read(found, file, directory -> Documents.read(directory.resolve(file), type));
   }
 
   private static <T> Map<Path, T> read(Set<Path> found, String file, Function<Path, T> reader) {

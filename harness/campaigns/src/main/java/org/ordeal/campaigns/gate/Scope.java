@@ -116,6 +116,13 @@ record Scope(
     return profile().properties(Systems.traits(build), topology.orElse(Topology.SINGLE));
   }
 
+  /** Returns whether the rule is about a system, and that system has its profile. */
+  boolean isPossibleOn(String build) {
+    return names(system, build)
+        && !build.equals(Gate.ANY_SYSTEM)
+        && (profile() == Profile.DEFAULT || !switches(build).isEmpty());
+  }
+
   /**
    * Returns the same scope with the switches of its profile that a system has.
    *

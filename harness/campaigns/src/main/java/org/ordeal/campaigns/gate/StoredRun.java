@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.FaultRequest;
@@ -62,9 +61,8 @@ record StoredRun(Path path, RunInfo info) {
             names.distinct().sorted().toList());
   }
 
-  /** Returns the start of the run, with its build. */
-  Map.Entry<String, Build> origin() {
-    return Build.origin(info.system(), info.systemDigest(), info.origin().startedAt(), 1);
+  Origin origin() {
+    return new Origin(info.system(), info.systemDigest(), info.origin().startedAt(), 1);
   }
 
   /** Returns a sentence for each Toxiproxy server that the run has recorded. */

@@ -140,6 +140,12 @@ final class FakeRun {
   private @Nullable JobLink job;
   private RunInfo.@Nullable Upgrade upgrade;
   private List<String> features = List.of();
+  private Map<String, String> properties = Map.of();
+
+  FakeRun with(Map<String, String> settings) {
+    properties = settings;
+    return this;
+  }
 
   FakeRun upgradedFrom(String name, String ofDigest) {
     upgrade = new RunInfo.Upgrade(name, ofDigest);
@@ -454,7 +460,8 @@ final class FakeRun {
                 Servers.of(
                         UsageException.parse("topology", Topology.class, topology),
                         UsageException.parse("flush mode", Flush.class, flush))
-                    .withNodes(nodes))
+                    .withNodes(nodes)
+                    .withProperties(properties))
             .withFaults(
                 mixed ? List.of(FaultRequest.MIXED) : FaultRequest.parse(faults),
                 Duration.ofSeconds(seconds))

@@ -282,6 +282,15 @@ class GateTest {
     assertJudges(judged, open);
   }
 
+  @ParameterizedTest
+  @CsvSource({"bb22, false", "aa11, true"})
+  void shouldJudgeACandidateThatHasLeftNoResult(String digest, boolean open) throws IOException {
+    Documents.save(
+        store.resolve(Origin.FILE), new Origin("reference", digest, "2026-12-02T00:00:00Z", 0));
+
+    assertJudges(digest, open);
+  }
+
   private void assertJudges(String digest, boolean open) throws IOException {
     Path policy = Files.writeString(store.resolve("policy.yaml"), POLICY);
     GateResult decision = FakeRun.gate().decide(policy, List.of(store), List.of());

@@ -51,10 +51,12 @@ class LackingWorkTest {
 
   @TempDir Path store;
 
-  private GateResult decide(String policy, @Nullable String baseline) throws IOException {
+  private GateResult decide(String policy, @Nullable String baseline, String... only)
+      throws IOException {
     Path file = Files.writeString(store.resolve("policy.yaml"), policy);
     var named = new Gate.Named("reference", baseline, name -> name.equals(OLD) ? "bb22" : "aa11");
     return new Gate(FakeRun.believing(RunDirectory::readResults), FakeRun.TODAY, named)
+        .only(List.of(only))
         .decide(file, Gate.hasResults(store) ? List.of(store) : List.of(), List.of());
   }
 
@@ -550,6 +552,78 @@ class LackingWorkTest {
     new FakeRun().verdict(Verdict.PASS, 3).exposed(500, 500, 3).writeTo(store);
 
     assertThat(decide("promises: [{tolerate: waived, exposure: %s}]".formatted(limit), null).open())
+        .isEqualTo(open);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "1, false"})
+  void shouldCloseForAWrongAnswerToARuleThatWasNotAskedFor(String code, boolean open)
+      throws IOException {
+    String policy = "guarantees: [{name: asked}]\nconformance: [{areas: [reply]}]";
+    new FakeRun().writeTo(store);
+    answers(store, "aa11", code);
+
+    assertThat(decide(policy, null, "asked").open()).isEqualTo(open);
+  }
+
+  /** The run has an exposure of 500 ms, and an outage of 900 ms. */
+  @ParameterizedTest
+  @CsvSource({
+    "exposure: 1s, true",
+    "exposure: 100ms, false",
+    "unavailability: 100ms, false",
+    "trials: 99, true",
+    "'system: rocketmq, exposure: 100ms', true"
+  })
+  void shouldCloseForALimitThatARunHasExceededAtNight(String keys, boolean open)
+      throws IOException {
+    new FakeRun().exposed(500, 500, 0).writeTo(store);
+
+    assertThat(decide("guarantees: [{}, {stage: nightly, %s}]".formatted(keys), null).open())
+        .isEqualTo(open);
+  }
+
+  @Test
+  void shouldRefuseAPartOfThePolicyThatIsNotAboutTheNamedBuild() throws IOException {
+    String policy = "guarantees: [{name: own}, {name: other, system: rocketmq}]";
+    new FakeRun().writeTo(store);
+
+    assertThat(decide(policy, null, "own").open()).isTrue();
+    assertThatThrownBy(() -> decide(policy, null, "other"))
+        .hasMessageContaining("that was asked for is about reference");
+  }
+
+  /** The store is kept, and the author has taken a safer setting out of the rule. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "hardened: false, properties: {safe: 'true'} | true",
+        "hardened: false                             | false",
+        "hardened: true                              | true"
+      })
+  void shouldNotCountARunWithFurtherSettingsForARuleThatDeclinesThem(String keys, boolean open)
+      throws IOException {
+    new FakeRun().with(Map.of("safe", "true")).writeTo(store);
+    GateResult decision = decide("guarantees: [{%s}]".formatted(keys), null);
+
+    assertThat(decision.open()).isEqualTo(open);
+    assertThat(decision.lacking()).hasSize(open ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"code, false", "awaited, true"})
+  void shouldKeepAWrongAnswerOfAnInterruptedComparison(String value, boolean open)
+      throws IOException {
+    new FakeRun().writeTo(store);
+    var differences = List.of(new ConformanceReport.Difference(1, value, "0", "1"));
+    var once =
+        new ConformanceReport.Comparison(CaseStatus.PROVISIONAL, List.of(), differences, "", 1, 1);
+    Documents.save(
+        store.resolve("interrupted").resolve(ConformanceReport.FILE),
+        answers(store, "aa11", "").map(each -> each.with(once)));
+
+    assertThat(decide("guarantees: [{}]\nconformance: [{areas: [reply]}]", null).open())
         .isEqualTo(open);
   }
 

@@ -2,6 +2,7 @@ package org.ordeal.cli.files;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Origin;
 import org.ordeal.campaigns.gate.Policy;
 import org.ordeal.campaigns.gate.Work;
 import org.ordeal.cli.console.Console;
@@ -77,7 +79,7 @@ public final class GateCommand extends Subcommand {
   @Option(
       names = "--system",
       paramLabel = "SYSTEM",
-      description = "The build to judge. Default: that of the newest result.")
+      description = "The build to judge. Default: the build tested last.")
   @Nullable String system;
 
   @Option(names = "--policy", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}.")
@@ -178,6 +180,9 @@ public final class GateCommand extends Subcommand {
       return inPods(gate, console, output);
     }
     Shard share = Shard.parse(shard == null ? "1/1" : shard);
+    String tested = Objects.requireNonNull(system);
+    var candidate = new Origin(tested, build.apply(tested).digest(), Instant.now().toString(), 0);
+    Documents.save(store.path().resolve(Origin.FILE), candidate);
     FuseSupport fuse = FuseSupport.probe();
     if (!fuse.available() && decide(gate).lacking().stream().anyMatch(Work::needsFaultDisks)) {
       throw new EnvironmentException(
