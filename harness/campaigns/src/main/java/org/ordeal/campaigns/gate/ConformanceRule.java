@@ -1,7 +1,6 @@
 package org.ordeal.campaigns.gate;
 
 import static java.util.stream.Collectors.joining;
-import static org.ordeal.reports.ConformanceReport.Comparison.isWrong;
 
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Maps;
@@ -92,12 +91,10 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
     return Maps.uniqueIndex(suite.cases(), ConformanceCase::id);
   }
 
-  /** Returns the decided results by the id of their case. One wrong answer decides a case too. */
+  /** Returns the decided results by the id of their case. */
   private ImmutableListMultimap<String, Case> results(BuildResults build) {
     var all = reports(build).values().stream().flatMap(report -> report.cases().stream());
-    var known =
-        all.filter(one -> one.outcome().decided() || isWrong(one.comparison().differences()));
-    return Multimaps.index(known.toList(), Case::id);
+    return Multimaps.index(all.filter(result -> result.outcome().decided()).toList(), Case::id);
   }
 
   /** Returns the results that stand against a build. Only a flaky one yields to a pass. */

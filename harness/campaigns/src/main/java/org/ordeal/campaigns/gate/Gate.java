@@ -250,7 +250,7 @@ public final class Gate {
       Admission admission = new Admission(policy, today, now, before);
       releases.put(build, now.admittedBy(admission));
       baselines.put(build, before);
-      if (build.runs() > 0 && !Digests.identifies(build.digest())) {
+      if (!build.to().isEmpty() && !Digests.identifies(build.digest())) {
         ruleResults.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
       }
       ruleResults.addAll(admission.evaluate());
@@ -384,14 +384,15 @@ public final class Gate {
     ResultStore others = earlier.only(run -> !own.contains(run.info()));
     String system = named.baseline();
 
-    // Results of the release, in a store that is kept, must not take the earlier build's place.
-    List<Build> foreign = Build.all(others, one -> !one.isSame(release.build()));
+    // In a store that is kept, neither the release nor a candidate without runs is the baseline.
+    List<Build> ran = Build.all(others, one -> one.runs() > 0);
+    List<Build> foreign = ran.stream().filter(one -> !one.isSame(release.build())).toList();
     if (system == null && foreign.size() > 1) { // one may be a rejected candidate
       throw new UsageException(
           "The baseline must be one build, and its directory has several: %s."
               .formatted(Build.describe(foreign)));
     }
-    List<Build> stored = foreign.isEmpty() ? Build.all(others, one -> one.runs() > 0) : foreign;
+    List<Build> stored = foreign.isEmpty() ? ran : foreign;
     return (system == null ? stored.stream().findFirst() : Optional.of(present(system, others)))
         .map(build -> BuildResults.of(build, true, others, this::judge))
         .orElse(BuildResults.NONE);

@@ -291,6 +291,16 @@ class GateTest {
     assertJudges(digest, open);
   }
 
+  @Test
+  void shouldNotJudgeTheAnswersOfABuildWhoseFilesAreNotKnown() throws IOException {
+    Documents.save(
+        store.resolve("conformance").resolve(ConformanceReport.FILE),
+        new ConformanceReport(
+            "reference", "unknown-1234", "2026-12-02T00:00:00Z", 0, List.of(), List.of()));
+
+    assertThat(refusals(POLICY)).anyMatch(one -> one.message().contains("exec:build=DIR"));
+  }
+
   private void assertJudges(String digest, boolean open) throws IOException {
     Path policy = Files.writeString(store.resolve("policy.yaml"), POLICY);
     GateResult decision = FakeRun.gate().decide(policy, List.of(store), List.of());

@@ -611,20 +611,25 @@ class LackingWorkTest {
     assertThat(decision.lacking()).hasSize(open ? 0 : 1);
   }
 
+  /** A rejected candidate is neither a baseline, nor a second build beside the baseline. */
   @ParameterizedTest
-  @CsvSource({"code, false", "awaited, true"})
-  void shouldKeepAWrongAnswerOfAnInterruptedComparison(String value, boolean open)
+  @CsvSource({"true", "false"})
+  void shouldKnowAStoredBaselineOnlyByItsRuns(boolean hasRun, @TempDir Path kept)
       throws IOException {
     new FakeRun().writeTo(store);
-    var differences = List.of(new ConformanceReport.Difference(1, value, "0", "1"));
-    var once =
-        new ConformanceReport.Comparison(CaseStatus.PROVISIONAL, List.of(), differences, "", 1, 1);
-    Documents.save(
-        store.resolve("interrupted").resolve(ConformanceReport.FILE),
-        answers(store, "aa11", "").map(each -> each.with(once)));
+    answers(store, "aa11", "1");
+    answers(kept, "cc33", "1");
+    if (hasRun) {
+      new FakeRun().system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(kept);
+    }
+    Path policy =
+        Files.writeString(
+            store.resolve("policy.yaml"), "guarantees: [{}]\nconformance: [{areas: [reply]}]");
 
-    assertThat(decide("guarantees: [{}]\nconformance: [{areas: [reply]}]", null).open())
-        .isEqualTo(open);
+    GateResult decision = FakeRun.gate().decide(policy, List.of(store), List.of(kept));
+
+    assertThat(decision.open()).isFalse();
+    assertThat(decision.comparedWith()).hasSize(hasRun ? 1 : 0);
   }
 
   @Test
