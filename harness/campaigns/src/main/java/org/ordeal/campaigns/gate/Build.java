@@ -32,14 +32,9 @@ public record Build(String system, String digest, String from, String to, int ru
     return List.copyOf(builds.values());
   }
 
-  private Build withEarlier(Build other) {
+  /** Returns this build with the results of an earlier part of it. */
+  Build withEarlier(Build other) {
     return new Build(system, digest, other.from, to.isEmpty() ? other.to : to, runs + other.runs);
-  }
-
-  /** Returns a build that is known by its files, with those results of a store that it made. */
-  static Build of(String system, String digest, ResultStore store) {
-    Build bare = new Build(system, digest, "", "", 0);
-    return all(store, bare::isSame).stream().reduce(bare, Build::withEarlier);
   }
 
   boolean isSame(Build other) {

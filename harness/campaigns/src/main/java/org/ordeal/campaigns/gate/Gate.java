@@ -365,12 +365,14 @@ public final class Gate {
         .orElse(new Build(system.isEmpty() ? ANY_SYSTEM : system, "", "", "", 0));
   }
 
+  /** Returns the build that a system's files are now, with the results that it has made. */
   private Build present(String system, ResultStore store) {
     String digest = named.digests().apply(system);
     if (!Digests.identifies(digest)) {
       throw new UsageException(unidentified(system));
     }
-    return Build.of(system, digest, store);
+    Build bare = new Build(system, digest, "", "", 0);
+    return Build.all(store, bare::isSame).stream().reduce(bare, Build::withEarlier);
   }
 
   private static String unidentified(String system) {

@@ -1,6 +1,7 @@
 package org.ordeal.runner.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +79,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
           FileTree.sync(node.store().resolve("consumequeue").resolve(LogOperations.PAST));
           old.put(node.name(), CommitLogTail.before(probed.get()));
         }
-      } catch (IOException refused) {
+      } catch (IOException | UncheckedIOException refused) {
         old.put(node.name(), List.of());
       }
     }
