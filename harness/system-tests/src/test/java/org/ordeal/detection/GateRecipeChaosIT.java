@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.campaigns.gate.Origin;
+import org.ordeal.campaigns.gate.Build.Provenance;
 import org.ordeal.cli.Main;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.disk.FuseSupport;
@@ -53,7 +53,7 @@ class GateRecipeChaosIT {
     assertThat(step(2, system, 1, only)).contains("Missing results");
     assertThat(step(3, system, 0, only)).contains("1 to go", "Not tested: ", "The gate is open");
     assertThat(step(3, system, 0, only)).doesNotContain("1 to go");
-    assertThat(scratch.resolve("store").resolve(Origin.FILE)).content().contains(system);
+    assertThat(scratch.resolve("store").resolve(Provenance.FILE)).content().contains(system);
   }
 
   @ParameterizedTest

@@ -49,7 +49,7 @@ record BuildResults(
   /** Chooses the results of a build, and judges its runs. */
   static BuildResults of(
       Build build, boolean baseline, ResultStore store, Function<StoredRun, JudgedRun> judge) {
-    List<StoredRun> stored = store.only(run -> build.isSame(run.origin().build())).runs();
+    List<StoredRun> stored = store.only(run -> build.isSame(run.provenance().build())).runs();
     Map<List<Object>, JudgedRun> runs = new LinkedHashMap<>();
     List<StoredRun> unsettled = new ArrayList<>();
     for (StoredRun run : stored) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.campaigns.gate.Build.Provenance;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.cluster.systems.LineCoverage;
@@ -133,7 +134,7 @@ public final class Gate {
   /**
    * Systems whose present files tell the builds.
    *
-   * @param release null to judge the build with the newest {@link Origin}
+   * @param release null to judge the build with the newest {@link Provenance}
    * @param baseline null if there is none, or only its stored results
    * @param digests gives the digest of a system's files
    */

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.ordeal.campaigns.gate.Build.Provenance;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.AuditInfo;
@@ -33,7 +34,7 @@ record ResultStore(
     List<StoredRun> runs,
     Map<Path, ExplorationResults> explorations,
     Map<Path, ConformanceReport> conformance,
-    Map<Path, Origin> candidates,
+    Map<Path, Provenance> candidates,
     List<Path> baselines) {
 
   static final String BASELINE = "gate-baseline";
@@ -65,7 +66,7 @@ record ResultStore(
             .toList(),
         read(found, ExplorationResults.FILE, ExplorationResults::read),
         read(found, ConformanceReport.FILE, ConformanceReport.class),
-        read(found, Origin.FILE, Origin.class),
+        read(found, Provenance.FILE, Provenance.class),
         baselines);
   }
 
@@ -74,17 +75,19 @@ record ResultStore(
         runs.stream().filter(wanted).toList(), explorations, conformance, candidates, baselines);
   }
 
-  /** Returns the origin of each result and candidate. A running cluster's answers tell no build. */
-  Stream<Origin> origins() {
+  /**
+   * Returns the provenance of each result and candidate. A running cluster's answers tell no build.
+   */
+  Stream<Provenance> provenances() {
     return Streams.concat(
         candidates.values().stream(),
-        runs.stream().map(StoredRun::origin),
+        runs.stream().map(StoredRun::provenance),
         explorations.values().stream()
             .map(ExplorationResults::subject)
-            .map(one -> new Origin(one.spec().system(), one.digest(), one.startedAt(), 0)),
+            .map(one -> new Provenance(one.spec().system(), one.digest(), one.startedAt(), 0)),
         conformance.values().stream()
             .filter(one -> !one.build().isEmpty())
-            .map(one -> new Origin(one.system(), digest(one), one.startedAt(), 0)));
+            .map(one -> new Provenance(one.system(), digest(one), one.startedAt(), 0)));
   }
 
   /** Returns the digest of the files that were compared, without that of their settings. */

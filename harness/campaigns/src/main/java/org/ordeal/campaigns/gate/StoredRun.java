@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ordeal.campaigns.gate.Build.Provenance;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunInfo;
@@ -61,8 +62,8 @@ record StoredRun(Path path, RunInfo info) {
             names.distinct().sorted().toList());
   }
 
-  Origin origin() {
-    return new Origin(info.system(), info.systemDigest(), info.origin().startedAt(), 1);
+  Provenance provenance() {
+    return new Provenance(info.system(), info.systemDigest(), info.origin().startedAt(), 1);
   }
 
   /** Returns a sentence for each Toxiproxy server that the run has recorded. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.campaigns.gate.Build.Provenance;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.explore.check.ImageAnomaly;
@@ -286,7 +287,8 @@ class GateTest {
   @CsvSource({"bb22, false", "aa11, true"})
   void shouldJudgeACandidateThatHasLeftNoResult(String digest, boolean open) throws IOException {
     Documents.save(
-        store.resolve(Origin.FILE), new Origin("reference", digest, "2026-12-02T00:00:00Z", 0));
+        store.resolve(Provenance.FILE),
+        new Provenance("reference", digest, "2026-12-02T00:00:00Z", 0));
 
     assertJudges(digest, open);
   }

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.campaigns.gate.Build.Provenance;
 import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Gate.GateResult;
-import org.ordeal.campaigns.gate.Origin;
 import org.ordeal.campaigns.gate.Policy;
 import org.ordeal.campaigns.gate.Work;
 import org.ordeal.cli.console.Console;
@@ -181,8 +181,9 @@ public final class GateCommand extends Subcommand {
     }
     Shard share = Shard.parse(shard == null ? "1/1" : shard);
     String tested = Objects.requireNonNull(system);
-    var candidate = new Origin(tested, build.apply(tested).digest(), Instant.now().toString(), 0);
-    Documents.save(store.path().resolve(Origin.FILE), candidate);
+    var candidate =
+        new Provenance(tested, build.apply(tested).digest(), Instant.now().toString(), 0);
+    Documents.save(store.path().resolve(Provenance.FILE), candidate);
     FuseSupport fuse = FuseSupport.probe();
     if (!fuse.available() && decide(gate).lacking().stream().anyMatch(Work::needsFaultDisks)) {
       throw new EnvironmentException(

@@ -40,11 +40,16 @@ class FileTreeTest {
     FileTree.cached(
         wanted,
         scratch -> {
-          FileTree.cached(wanted, other -> Files.createFile(other.resolve("first")).getParent());
-          return Files.createFile(scratch.resolve("second")).getParent();
+          FileTree.cached(wanted, other -> with(other, "first"));
+          return with(scratch, "second");
         });
 
     assertThat(FileTree.files(root.resolve("cache"))).containsExactly(wanted.resolve("first"));
+  }
+
+  private static Path with(Path directory, String file) throws IOException {
+    Files.createFile(directory.resolve(file));
+    return directory;
   }
 
   @Test
