@@ -584,6 +584,39 @@
       guarantee: *at-least-once-zh
       upstream: 我们尚未查找相关报告。
 
+- id: unflushed-timer-file
+  title: The checkpoint of timers covers a file that was not synced
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: A power loss between the first and the second flush after the timer log has begun a new file.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: "#678 describes how the checkpoint of the commit log gets ahead of the queues."
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {unless: {timerWheelEnable: "false"}}
+  signatures: {}
+  remedy:
+    text: No remedy is known. With the default size of the timer log's files it is rare.
+  analysis:
+    effect: The broker never delivers the timers of the new file, also with SYNC_FLUSH. The checkpoint of a pop is a timer too, so a popped message that was not acknowledged never comes again.
+    cause: "`TimerFlushService` calls `flush(0)` once (line 1855 or 1865 in 5.5.1), which syncs only the old file of the timer log. It then stores a checkpoint that covers the timers of both files. The recovery would correct that from the last entry of the log, but `reviseQueueOffset` (line 369) takes the padding at the end of the old file for an entry. It finds no message there, so the recovery trusts the checkpoint."
+    seen: Seen in one run with controllers, with files of 128 KiB and a flush every 3 s. The next master never put 63 timers into its wheel, which cost one timer message and 7 retries. Runs have no signature for it, so it is "New" there, and the first policy of the gate does not accept it.
+    diagram: |
+      Broker->>Log: timers, into a new file
+      Broker->>Log: sync the old file only
+      Broker->>Checkpoint: all timers are in the log
+      Note over Broker,Checkpoint: power loss, never read again
+    chinese:
+      title: 定时消息的检查点覆盖了未刷盘的文件
+      effect: Broker 永远不投递新文件中的定时消息，即使使用 SYNC_FLUSH。Pop 的检查点也是定时消息，因此已 Pop 但未确认的消息不再投递。
+      cause: "`TimerFlushService` 只调用一次 `flush(0)`（5.5.1 第 1855 或 1865 行），只把定时日志的旧文件刷盘，随后保存的检查点却覆盖两个文件中的定时消息。恢复时本应根据日志的最后一个条目加以修正，但 `reviseQueueOffset`（第 369 行）把旧文件末尾的填充当作条目。它在那里找不到消息，于是恢复过程相信了检查点。"
+      seen: 在一次 Controller 模式的运行中出现，文件大小为 128 KiB，每 3 秒刷盘一次。下一任 Master 始终没有把 63 条定时消息放入时间轮，导致 1 条定时消息和 7 次重试未投递。运行没有针对它的特征规则，因此显示为“New”，门禁的初始策略也不接受它。
+      remedy: 尚无已知对策。定时日志使用默认文件大小时很少发生。
+      needs: 定时日志新建文件后，在第一次与第二次刷盘之间断电。
+      guarantee: *at-least-once-zh
+      upstream: "#678 描述了 CommitLog 的检查点如何越过队列。"
+
 - id: early-timers
   title: Timers in RocksDB fire early
   assessment:
@@ -1782,7 +1815,7 @@
   analysis:
     effect: The first messages after a restart are acknowledged at the offsets of older messages. No broker ever serves them.
     cause: "`DLedgerRoleChangeHandler` waits until the log is dispatched, and only then calls `recoverTopicQueueTable` and makes the broker a master. But a broker that is elected before it has handled any other change of role still has the `brokerRole` of its file, so it takes sends during that wait. It takes their offsets from queues that its recovery has cut (see `short-queues`), and `ConsumeQueue` later skips them as repeated. A clean restart is enough: `recoverTopicQueueTable` (line 90 in 5.5.1) forgets the offset of a send that is not yet dispatched, and the next send gets it again."
-    seen: Seen three times. One clean restart cost the first message of a batch, and another a half message. After a power loss, the wait took 7 s, and 21 messages were never served. The specification below has that event, and was not run.
+    seen: Seen in four runs. One clean restart cost the first message of a batch, and another a half message. Eight clean restarts in one run cost a plain and a delayed message; Ordeal called these "New". After a power loss, the wait took 7 s, and 21 messages were never served. The specification below has that event, but did not meet the defect in four tries.
     run:
       system: rocketmq:5.5.1
       cluster: {topology: dledger, flush: async, nameServers: 1}
@@ -1797,7 +1830,7 @@
       title: 启动时即当选的 DLedger Broker 分配已用过的位点
       effect: 重启后最初的消息以旧消息的位点得到确认，任何 Broker 都不会返回它们。
       cause: "`DLedgerRoleChangeHandler` 等待日志分发完毕，然后才调用 `recoverTopicQueueTable` 并把 Broker 切换为 Master。但尚未处理过其他角色变更就当选的 Broker 仍使用配置文件中的 `brokerRole`，因此在等待期间就接受发送。位点取自恢复时被截断的队列（见 `short-queues`），随后 `ConsumeQueue` 把这些消息当作重复项跳过。正常重启也足以触发：`recoverTopicQueueTable`（5.5.1 第 90 行）会忘记尚未分发的消息的位点，下一次发送将再次得到该位点。"
-      seen: 出现过三次。一次正常重启使一个批次的第一条消息无法读取，另一次使一条半消息无法读取。一次断电之后，等待持续 7 秒，21 条消息始终无法读取。下面的运行规格包含该事件，但尚未运行。
+      seen: 在四次运行中出现。一次正常重启使一个批次的第一条消息无法读取，另一次使一条半消息无法读取。一次运行中的八次正常重启使一条普通消息和一条延迟消息无法读取，Ordeal 将其标为“New”。一次断电之后，等待持续 7 秒，21 条消息始终无法读取。下面的运行规格包含该事件，但四次尝试均未遇到该缺陷。
       remedy: 尚无已知对策。
       needs: Broker 刚启动就当选，并在成为 Master 之前收到发送请求。
       guarantee: *dledger-zh
