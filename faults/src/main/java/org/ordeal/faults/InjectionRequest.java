@@ -15,6 +15,8 @@ import org.ordeal.history.FaultTarget;
  * @param seed decides what is open still
  * @param hitByOthers the nodes that other faults hit: those active, or else the last one. The
  *     targets {@code others}, {@code another} and {@code new-leader} leave them out
+ * @param downUntilNanos a restart starts no node before this time of {@link
+ *     FaultEnvironment#nanos}; 0 for no such bound
  */
 public record InjectionRequest(
     String id,
@@ -22,7 +24,8 @@ public record InjectionRequest(
     List<String> nodes,
     Map<String, Object> attributes,
     long seed,
-    List<String> hitByOthers) {
+    List<String> hitByOthers,
+    long downUntilNanos) {
 
   public InjectionRequest {
     nodes = List.copyOf(nodes);
@@ -32,6 +35,7 @@ public record InjectionRequest(
 
   /** Returns the same request with other attributes and nodes. */
   public InjectionRequest with(Map<String, Object> otherAttributes, List<String> otherNodes) {
-    return new InjectionRequest(id, target, otherNodes, otherAttributes, seed, hitByOthers);
+    return new InjectionRequest(
+        id, target, otherNodes, otherAttributes, seed, hitByOthers, downUntilNanos);
   }
 }

@@ -85,7 +85,8 @@ class SelectionTest {
             List.of(),
             Map.of(),
             seed,
-            List.of(hitByOthers)));
+            List.of(hitByOthers),
+            0));
   }
 
   private static final class Group implements FaultEnvironment {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -115,6 +116,7 @@ public final class RestartFault extends ProcessFault {
         log.add(node.name(), "after SIGTERM: " + node.stateEvidence());
         whileDown(node);
       }
+      TimeUnit.NANOSECONDS.sleep(request.downUntilNanos() - environment.nanos());
       NodeActions.onEach(wave, TargetNode::start);
       awaitServing(wave);
       List<Long> after = pids(wave);

@@ -58,7 +58,7 @@ class LinkInjectionTest {
     return new PartitionFault()
         .inject(
             world,
-            new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1, List.of()));
+            new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1, List.of(), 0));
   }
 
   @Test
@@ -122,7 +122,8 @@ class LinkInjectionTest {
         new PartitionFault()
             .inject(
                 world,
-                new InjectionRequest("f1", FaultTarget.INBOUND, List.of(), Map.of(), 1, List.of()));
+                new InjectionRequest(
+                    "f1", FaultTarget.INBOUND, List.of(), Map.of(), 1, List.of(), 0));
 
     assertThat(firewall.nodes()).containsExactly("n1");
     assertThat(firewall.evidence()).noneMatch(seen -> seen.fact() == Fact.LINK_HELD);
@@ -137,7 +138,7 @@ class LinkInjectionTest {
         .inject(
             world,
             new InjectionRequest(
-                "f1", FaultTarget.FOLLOWER, List.of(), Map.of("mode", mode), 1, List.of()));
+                "f1", FaultTarget.FOLLOWER, List.of(), Map.of("mode", mode), 1, List.of(), 0));
   }
 
   @Test

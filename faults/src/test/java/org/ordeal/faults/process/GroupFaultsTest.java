@@ -44,7 +44,7 @@ class GroupFaultsTest {
   private Injection inject(Fault fault) throws FaultException, InterruptedException {
     return fault.inject(
         group,
-        new InjectionRequest("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of(), 1, List.of()));
+        new InjectionRequest("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of(), 1, List.of(), 0));
   }
 
   @Test
@@ -62,7 +62,7 @@ class GroupFaultsTest {
             Selection.resolve(
                 group,
                 new InjectionRequest(
-                    "f1", FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, displaced)))
+                    "f1", FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, displaced, 0)))
         .containsExactly("n2");
   }
 
@@ -105,7 +105,7 @@ class GroupFaultsTest {
   void shouldWantALeaderAfterAHandOverToAFrozenFollower() throws Exception {
     InjectionRequest stalled =
         new InjectionRequest(
-            "f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of("stall_ms", 3_000L), 1, List.of());
+            "f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of("stall_ms", 3_000L), 1, List.of(), 0);
     assertThat(new TransferFault().inject(group, stalled).tookEffect()).isTrue();
     assertThat(group.leader).isEqualTo("n2");
 
@@ -182,7 +182,7 @@ class GroupFaultsTest {
             .inject(
                 group,
                 new InjectionRequest(
-                    "f0", FaultTarget.MAJORITY, List.of("n1", "n2"), Map.of(), 1, List.of()));
+                    "f0", FaultTarget.MAJORITY, List.of("n1", "n2"), Map.of(), 1, List.of(), 0));
     assertThat(group.nodes).filteredOn(node -> node.throttled).hasSize(2);
     throttle.heal();
     assertThat(throttle.tookEffect()).isEqualTo(tookEffect);
@@ -200,7 +200,7 @@ class GroupFaultsTest {
             .inject(
                 group,
                 new InjectionRequest(
-                    "f1", FaultTarget.OTHERS, List.of(), Map.of(), 1, List.of("n2")));
+                    "f1", FaultTarget.OTHERS, List.of(), Map.of(), 1, List.of("n2"), 0));
 
     assertThat(kill.tookEffect()).isTrue();
     assertThat(kill.evidence())

@@ -23,6 +23,9 @@ class RestartFaultTest {
 
   private final List<String> stopped = new CopyOnWriteArrayList<>();
 
+  private long downUntilNanos;
+  private volatile long startedNanos;
+
   private TargetNode node(String name, int exitCode) {
     return new StandInBroker(name, NodeKind.NAMESERVER) {
       @Override
@@ -40,6 +43,7 @@ class RestartFaultTest {
       @Override
       public void start() {
         steps.add("start");
+        startedNanos = System.nanoTime();
       }
 
       @Override
@@ -68,7 +72,8 @@ class RestartFaultTest {
     new RestartFault()
         .inject(
             (FaultEnvironment) cluster,
-            new InjectionRequest("f0", FaultTarget.NAMESERVER, names, given, 0, List.of()));
+            new InjectionRequest(
+                "f0", FaultTarget.NAMESERVER, names, given, 0, List.of(), downUntilNanos));
   }
 
   @Test
@@ -88,6 +93,14 @@ class RestartFaultTest {
     restart(Map.of(RestartFault.CLEAN, 90_000), 143, List.of("slave", "master"));
     assertThat(stopped).containsExactly("master", "slave");
     assertThat(steps).containsExactly("stop 90", "stop 90", "start", "start");
+  }
+
+  @Test
+  void shouldStayDownUntilTheGivenTime() throws Exception {
+    downUntilNanos = Duration.ofMillis(300).toNanos(); // The clock of the cluster stands at 0.
+    long before = System.nanoTime();
+    restart(Map.of(RestartFault.CLEAN, 90_000), 143);
+    assertThat(startedNanos - before).isGreaterThanOrEqualTo(downUntilNanos);
   }
 
   @Test

@@ -23,7 +23,7 @@ import org.ordeal.history.FaultTarget;
 
 class ScalingFaultTest {
   private static final InjectionRequest REQUEST =
-      new InjectionRequest("f0", FaultTarget.LAST_GROUP, List.of(), Map.of(), 0, List.of());
+      new InjectionRequest("f0", FaultTarget.LAST_GROUP, List.of(), Map.of(), 0, List.of(), 0);
 
   private final List<String> steps = new ArrayList<>();
   private final TargetNode broker =

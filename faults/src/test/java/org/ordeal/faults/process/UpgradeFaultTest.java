@@ -65,7 +65,13 @@ class UpgradeFaultTest {
         .inject(
             cluster,
             new InjectionRequest(
-                "f0", FaultTarget.ALL, List.of("n1", "n0"), Map.of("to", "other"), 0, List.of()));
+                "f0",
+                FaultTarget.ALL,
+                List.of("n1", "n0"),
+                Map.of("to", "other"),
+                0,
+                List.of(),
+                0));
   }
 
   @Test

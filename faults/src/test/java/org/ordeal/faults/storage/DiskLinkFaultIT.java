@@ -68,7 +68,8 @@ class DiskLinkFaultIT {
     return new DiskLinkFault()
         .inject(
             world,
-            new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42, List.of()));
+            new InjectionRequest(
+                "f1", FaultTarget.ONE, List.of("n0"), attributes, 42, List.of(), 0));
   }
 
   private void write(String node, String text) throws IOException {
@@ -289,7 +290,7 @@ class DiskLinkFaultIT {
                       .inject(
                           unlinked,
                           new InjectionRequest(
-                              "f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1, List.of())))
+                              "f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1, List.of(), 0)))
           .isInstanceOf(FaultException.class)
           .hasMessageContaining("not mounted with a link");
     }

@@ -93,7 +93,7 @@ class StorageFaultsOnDisksIT {
   private Injection inject(Fault fault, Map<String, Object> attributes) throws Exception {
     return fault.inject(
         world,
-        new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42, List.of()));
+        new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42, List.of(), 0));
   }
 
   @Test
@@ -132,7 +132,7 @@ class StorageFaultsOnDisksIT {
   void shouldDeclareFailingSyncsAHoldOnceOneOfTheCommitLogFailed() throws Exception {
     InjectionRequest request =
         new InjectionRequest(
-            "f1", FaultTarget.LEADER, List.of(), Map.of("mode", "fail"), 1, List.of());
+            "f1", FaultTarget.LEADER, List.of(), Map.of("mode", "fail"), 1, List.of(), 0);
     assertThat(holds(new HoldSyncsFault().inject(world, request))).isFalse();
 
     Injection hold = new HoldSyncsFault().inject(world, request);
@@ -556,7 +556,13 @@ class StorageFaultsOnDisksIT {
               .inject(
                   world,
                   new InjectionRequest(
-                      "f1", FaultTarget.ONE, List.of("n0"), Map.of("keep", 1.0), seed, List.of()));
+                      "f1",
+                      FaultTarget.ONE,
+                      List.of("n0"),
+                      Map.of("keep", 1.0),
+                      seed,
+                      List.of(),
+                      0));
       cut.heal();
       int survived = 0;
       while (survived < 20 && Files.exists(place.resolve("f" + survived))) {
@@ -622,7 +628,7 @@ class StorageFaultsOnDisksIT {
       String nodes, String writers, boolean tookEffect) throws Exception {
     InjectionRequest request =
         new InjectionRequest(
-            "f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42, List.of());
+            "f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42, List.of(), 0);
     Injection error = new DiskErrorFault().inject(world, request);
     for (String node : writers.split(" ")) {
       assertThatThrownBy(() -> write(world.of(node).resolve(LOG), filled('b', PAGE), true))

@@ -280,7 +280,8 @@ final class AreaCluster implements Brokers {
         fault.equals(CLEAN_RESTART) ? Map.of(RestartFault.CLEAN, 90_000) : Map.of();
     return fault.inject(
         cluster,
-        new InjectionRequest("event-" + events, FaultTarget.ALL, names, given, events, List.of()));
+        new InjectionRequest(
+            "event-" + events, FaultTarget.ALL, names, given, events, List.of(), 0));
   }
 
   private void hit(Fault fault, List<ClusterNode> nodes)

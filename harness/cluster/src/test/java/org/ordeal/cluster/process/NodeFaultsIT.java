@@ -80,7 +80,8 @@ class NodeFaultsIT {
         .orElseThrow()
         .inject(
             cluster,
-            new InjectionRequest(fault, FaultTarget.ONE, List.of(node), attributes, 42, List.of()));
+            new InjectionRequest(
+                fault, FaultTarget.ONE, List.of(node), attributes, 42, List.of(), 0));
   }
 
   @Test
@@ -184,7 +185,7 @@ class NodeFaultsIT {
                 getClass().getClassLoader(), new Class<?>[] {FaultEnvironment.class}, unconfirmed);
     var request =
         new InjectionRequest(
-            "upgrade", FaultTarget.ONE, List.of("n1"), Map.of("to", "toy:n2"), 42, List.of());
+            "upgrade", FaultTarget.ONE, List.of("n1"), Map.of("to", "toy:n2"), 42, List.of(), 0);
 
     assertThatThrownBy(() -> new UpgradeFault().inject(environment, request))
         .hasMessage("n1 runs with another flush mode.");

@@ -101,7 +101,8 @@ class ProcessClusterIT {
             List.of(nodes),
             attributes,
             42,
-            List.of()));
+            List.of(),
+            0));
   }
 
   private NetworkLink link(String from, String to) {

@@ -91,7 +91,7 @@ class ProcessDisksIT {
               .inject(
                   cluster,
                   new InjectionRequest(
-                      "cut", FaultTarget.ONE, List.of("n1"), Map.of(), 42, List.of()));
+                      "cut", FaultTarget.ONE, List.of("n1"), Map.of(), 42, List.of(), 0));
       assertThat(cluster.node("n1").state()).isEqualTo(NodeState.GONE);
       assertThat(cut.tookEffect()).isTrue();
       assertThat(cut.evidence().stream().map(Evidence::observation).toList())

@@ -143,7 +143,8 @@ final class ManualFaults {
     try {
       Injection injection =
           fault.inject(
-              cluster, new InjectionRequest("m" + number, target, nodes, settings, seed, others));
+              cluster,
+              new InjectionRequest("m" + number, target, nodes, settings, seed, others, 0));
       action.injected(injection);
       action.activeNanos = cluster.nanos();
       // Other faults may show later, when traffic comes.

@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.messages.MessageSet;
-import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.model.run.RunInfo.Criteria;
@@ -56,7 +56,7 @@ record GroupLogs(
       case QUIET_QUEUE -> files().count() > earlier.files().count();
       case ELECTION, SAME_LEADER -> true;
       case FILE_ROLLED -> hasJustRolled();
-      case WORK_DUE -> comesDue(nowNanos + INJECTION_NANOS, Long.MAX_VALUE);
+      case WORK_DUE -> dueUnderFault(nowNanos).isPresent();
     };
   }
 
@@ -74,19 +74,18 @@ record GroupLogs(
             send -> send.startNanos() < beforeNanos && isOnFollower(send) && lacks(leader, send));
   }
 
-  /** Returns whether the leader has accepted a delayed message that is due between two times. */
-  boolean comesDue(long fromNanos, long toNanos) {
+  /** Returns by when a delayed message is due that a fault which begins now would hold up. */
+  OptionalLong dueUnderFault(long nowNanos) {
+    return nextDue(nowNanos + INJECTION_NANOS);
+  }
+
+  /** Returns by when the first delayed message of the leader is due that is not due by a time. */
+  OptionalLong nextDue(long fromNanos) {
     return sends.stream()
-        .filter(
-            send ->
-                send.ok()
-                    && send.node().equals(leader)
-                    && MessageType.of(send.key()) == MessageType.DELAY)
-        .anyMatch(
-            send -> {
-              long delay = DeliveryOperations.delayMillis(send.message().value()) * 1_000_000;
-              return fromNanos < send.startNanos() + delay && send.endNanos() + delay < toNanos;
-            });
+        .filter(send -> send.ok() && send.node().equals(leader) && fromNanos < send.dueNanos())
+        .filter(send -> MessageType.of(send.key()) == MessageType.DELAY)
+        .mapToLong(send -> send.endNanos() + send.delayMillis() * 1_000_000)
+        .min();
   }
 
   private boolean isCatchingUp(String node, List<SendOp> backlog) {

@@ -480,7 +480,8 @@ public final class Nemesis {
                   : binding.bind(entry, hitByOthers),
               entry.attributes(),
               action.seed,
-              hitByOthers);
+              hitByOthers,
+              action.watched == null ? 0 : action.watched.dueNanos);
       // Asked now: a restart or a transfer returns only when another node leads.
       Set<String> leaders = binding.leaders();
       action.witness(environment);

@@ -79,6 +79,10 @@ final class PreconditionWatch {
     private final FaultAction action;
     private final String leader;
     final long sinceNanos;
+
+    /** When the work is due that the fault waits for; else 0. A restart stays down until then. */
+    long dueNanos;
+
     private final Duration timeout;
     private final List<String> followers;
     private OptionalLong pid = OptionalLong.empty();
@@ -136,6 +140,9 @@ final class PreconditionWatch {
                     .filter(
                         precondition -> group.isReady(precondition, hit, earlier, cluster.nanos()))
                     .toList();
+            if (ready.contains(Precondition.WORK_DUE)) {
+              dueNanos = group.dueUnderFault(cluster.nanos()).orElse(0);
+            }
             return ready.equals(wanted);
           });
     }
@@ -158,8 +165,11 @@ final class PreconditionWatch {
     /** Holds the active fault for the states that arise under it, and records all preconditions. */
     void awaitMet(Injection injection) throws InterruptedException {
       boolean hitLeader = injection.nodes().contains(leader);
+      // A restart is over when its injection is complete.
+      boolean over = action.entry.durationMillis() == 0;
       poll(
           group -> {
+            var due = group.nextDue(over ? injection.startNanos() : injection.completeNanos());
             boolean done = true;
             for (Precondition precondition : action.entry.preconditions()) {
               boolean met =
@@ -171,22 +181,16 @@ final class PreconditionWatch {
                     case REPLICA_BEHIND, REPLICA_CATCHING_UP, REPLICAS_FOLLOW ->
                         ready.contains(precondition);
                     case QUIET_QUEUE, FILE_ROLLED -> hitLeader && ready.contains(precondition);
-                    // A restart is over when its injection is complete.
-                    case WORK_DUE ->
-                        hitLeader
-                            && (action.entry.durationMillis() == 0
-                                ? group.comesDue(injection.startNanos(), cluster.nanos())
-                                : group.comesDue(injection.completeNanos(), cluster.nanos()));
+                    case WORK_DUE -> hitLeader && due.orElse(Long.MAX_VALUE) < cluster.nanos();
                   };
               action.preconditions.put(precondition, met);
               boolean mayCome =
                   arisesUnderFault(precondition)
                       || !group.logs().containsKey(leader)
-                      || (precondition == Precondition.WORK_DUE
-                          && group.comesDue(injection.completeNanos(), Long.MAX_VALUE));
+                      || (precondition == Precondition.WORK_DUE && due.isPresent());
               done &= met || !mayCome;
             }
-            return done || !hitLeader || action.entry.durationMillis() == 0;
+            return done || !hitLeader || over;
           });
     }
 

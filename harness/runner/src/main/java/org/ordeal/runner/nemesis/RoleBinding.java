@@ -87,7 +87,7 @@ final class RoleBinding {
     List<String> now =
         Selection.resolve(
             environment,
-            new InjectionRequest("", entry.target(), List.of(), Map.of(), 0, hitByOthers));
+            new InjectionRequest("", entry.target(), List.of(), Map.of(), 0, hitByOthers, 0));
     if (now.size() == 1 && entry.nodes().size() == 1) {
       exchange(entry.nodes().getFirst(), now.getFirst());
     }

@@ -47,7 +47,8 @@ class FaultActionTest {
     action.witness(brokers);
     action.injected(
         fault.inject(
-            brokers, new InjectionRequest("f0", FaultTarget.ONE, nodes, Map.of(), 1, List.of())));
+            brokers,
+            new InjectionRequest("f0", FaultTarget.ONE, nodes, Map.of(), 1, List.of(), 0)));
     brokers.pid = OptionalLong.of(pid);
     action.heal(brokers);
 

@@ -144,7 +144,13 @@ class AddingDocumentIT {
               .inject(
                   cluster,
                   new InjectionRequest(
-                      "f0", FaultTarget.LEADER, List.of(), Map.of("pause_ms", 10L), 1, List.of()));
+                      "f0",
+                      FaultTarget.LEADER,
+                      List.of(),
+                      Map.of("pause_ms", 10L),
+                      1,
+                      List.of(),
+                      0));
       injection.heal();
 
       assertThat(injection.tookEffect()).isTrue();

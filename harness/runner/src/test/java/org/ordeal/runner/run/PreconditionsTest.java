@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,9 +26,17 @@ import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.faults.Attribute;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.process.RestartFault;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.SampleFaults;
@@ -74,6 +83,7 @@ class PreconditionsTest {
                   "followers",
                   "others",
                   "all"),
+              new QuickRestart(),
               FakeFault.of("bandwidth", FaultRequirement.NETWORK, "all"),
               FakeFault.of("pause", FaultRequirement.PROCESS, "one", "follower"),
               FakeFault.of(
@@ -239,6 +249,70 @@ class PreconditionsTest {
 
     assertThat(cut.preconditions()).containsEntry(Precondition.WORK_DUE, seen);
     assertThat(cut.lastNanos() - cut.startNanos() > 3 * SECOND).isEqualTo(seen);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4000, true", "10, false"})
+  void shouldKeepAQuickRestartDownUntilTheFirstMessageIsDue(int delayMillis, boolean seen)
+      throws Throwable {
+    FaultRecord restart =
+        run(
+                "clean-restart",
+                () -> {
+                  acknowledge("t__delay-g0-0", 2 * delayMillis + "ms-2#1");
+                  acknowledge("t__delay-g0-0", delayMillis + "ms-2#2");
+                })
+            .getFirst();
+
+    assertThat(restart.preconditions()).containsEntry(Precondition.WORK_DUE, seen);
+    assertThat(restart.lastNanos() - restart.startNanos())
+        .isBetween(seen ? 3 * SECOND : 0, seen ? 5 * SECOND : SECOND);
+  }
+
+  /** A restart that takes a millisecond, unless it is told to stay down. */
+  private final class QuickRestart implements Fault {
+    private final Fault real = new RestartFault();
+
+    @Override
+    public String name() {
+      return real.name();
+    }
+
+    @Override
+    public String description() {
+      return real.description();
+    }
+
+    @Override
+    public Set<FaultRequirement> needs() {
+      return real.needs();
+    }
+
+    @Override
+    public FaultTraits traits(Map<String, Object> attributes) {
+      return real.traits(attributes);
+    }
+
+    @Override
+    public List<Attribute> attributes() {
+      return real.attributes();
+    }
+
+    @Override
+    public boolean momentary() {
+      return true;
+    }
+
+    @Override
+    public Injection inject(FaultEnvironment environment, InjectionRequest request)
+        throws FaultException, InterruptedException {
+      Injection injection =
+          FakeFault.of("restart", FaultRequirement.PROCESS, "all")
+              .inject(environment, request.with(Map.of(), request.nodes()));
+      long left = Math.max(0, request.downUntilNanos() - environment.nanos());
+      world.clock.sleep(Duration.ofNanos(left).plusMillis(1));
+      return injection;
+    }
   }
 
   @Test

@@ -64,7 +64,7 @@ class ApacheInContainersIT {
 
       InjectionRequest request =
           new InjectionRequest(
-              "slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1, List.of());
+              "slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1, List.of(), 0);
       Injection slow = new SlowFsyncFault().inject(cluster, request);
       assertThat(cluster.fillLogs(1)).as("messages are acknowledged").isTrue();
       slow.heal();

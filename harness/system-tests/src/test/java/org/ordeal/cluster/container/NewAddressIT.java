@@ -78,7 +78,8 @@ class NewAddressIT {
 
   private static Injection move(RunningCluster cluster, String... nodes) throws Exception {
     InjectionRequest request =
-        new InjectionRequest("move", FaultTarget.MAJORITY, List.of(nodes), Map.of(), 1, List.of());
+        new InjectionRequest(
+            "move", FaultTarget.MAJORITY, List.of(nodes), Map.of(), 1, List.of(), 0);
     Injection moved = new NewAddressFault().inject(cluster, request);
     moved.heal();
     return moved;
