@@ -1,7 +1,6 @@
 package org.ordeal.runner.run;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,16 +42,15 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   /** Time for a follower to store the first probe. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
+  private static final String NEW_STORE = " To test a new store, add --property deleteWhen=04.";
+
   /** Begins the logs with the messages that {@link #backdate} makes old. Call it before a probe. */
   void fillLogs() throws InterruptedException {
-    long bytes = plan.store().pastBytes();
     if (plan.store().required() && cluster.fillLogs(1)) {
       // An empty slave copies only the last file of its master.
       clock.poll(TOPICS_TIMEOUT, this::emptyReplicas, List::isEmpty);
     }
-    if (bytes > 0 && !cluster.fillLogs(bytes)) {
-      progress.log("The brokers accepted no old messages, so perhaps no file will expire.");
-    }
+    cluster.fillLogs(plan.store().pastBytes()); // If the brokers refuse, backdate finds no file.
   }
 
   /**
@@ -61,8 +59,10 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    *
    * <p>Syncs the queues of the old messages first, as the kernel would have done long ago. Else a
    * power loss takes entries that no broker can rebuild, because their messages have expired.
+   *
+   * @throws IOException if the queues cannot be synced, or the files cannot be listed
    */
-  void backdate(RunFacts facts) throws InterruptedException {
+  void backdate(RunFacts facts) throws IOException, InterruptedException {
     if (plan.store().pastBytes() == 0
         || plan.request().cluster().properties().containsKey(Configuration.RESERVED_HOURS)) {
       return;
@@ -74,16 +74,17 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
               PROBE_TIMEOUT,
               () -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE),
               Optional::isPresent);
-      try {
-        if (probed.isPresent()) { // A replica that copies nothing is reported as such.
-          FileTree.sync(node.store().resolve("consumequeue").resolve(LogOperations.PAST));
-          old.put(node.name(), CommitLogTail.before(probed.get()));
-        }
-      } catch (IOException | UncheckedIOException refused) {
-        old.put(node.name(), List.of());
+      if (probed.isPresent()) { // A replica that copies nothing is reported as such.
+        FileTree.sync(node.store().resolve("consumequeue").resolve(LogOperations.PAST));
+        old.put(node.name(), CommitLogTail.before(probed.get()));
       }
     }
-    if (!expired(old) && plan.store().required()) {
+    // A slave that was empty has only the last file, so one broker with old files is enough.
+    if (old.values().stream().allMatch(List::isEmpty)) {
+      facts.addInconclusive(
+          InconclusiveReason.Kind.NOTHING_AT_STAKE,
+          "Ordeal found no log file with its old messages, so no file can expire." + NEW_STORE);
+    } else if (!expired(old) && plan.store().required()) {
       boolean apache = plan.traits().lineage() == SystemTraits.Lineage.APACHE;
       progress.log(
           "waiting for old files to expire"
@@ -91,8 +92,8 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
       if (!clock.poll(EXPIRY_TIMEOUT, () -> expired(old), done -> done)) {
         facts.addInconclusive(
             InconclusiveReason.Kind.NOTHING_AT_STAKE,
-            "No file of %s expired within %d s. To test a new store, add --property deleteWhen=04."
-                .formatted(String.join(", ", old.keySet()), EXPIRY_TIMEOUT.toSeconds()));
+            "No file of %s expired within %d s.%s"
+                .formatted(String.join(", ", old.keySet()), EXPIRY_TIMEOUT.toSeconds(), NEW_STORE));
       }
     }
   }

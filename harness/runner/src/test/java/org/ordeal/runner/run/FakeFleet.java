@@ -67,9 +67,11 @@ final class FakeFleet implements Fleet {
     boolean hides = world.flaw == FakeWorld.Flaw.SHOWS_MESSAGES_AFTER_A_RESTART;
     String hidden = hides ? "ordeal:7:%s:".formatted(crc("7")) : "";
     for (ClusterNode node : cluster.nodes()) {
+      world.fillStore.accept(node.store());
       if (world.flaw != FakeWorld.Flaw.A_LOG_IS_NOT_ON_ITS_DISK || !node.name().equals("n1")) {
         Files.writeString(
-            node.store().resolve("log"), hidden + "ordeal:probe:%s:".formatted(crc("probe")));
+            node.store().resolve(world.logFile),
+            hidden + "ordeal:probe:%s:".formatted(crc("probe")));
       }
     }
   }

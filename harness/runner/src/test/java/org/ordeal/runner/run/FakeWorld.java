@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.assertj.core.api.ThrowingConsumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterException;
@@ -73,6 +75,12 @@ public final class FakeWorld {
 
   /** Waits in which n0 does not serve, and whether it uses a processor meanwhile. */
   final AtomicInteger waitsForStart = new AtomicInteger();
+
+  /** Name of the file that gets the first probe. */
+  volatile String logFile = "log";
+
+  /** Further files of each store. */
+  volatile ThrowingConsumer<Path> fillStore = _ -> {};
 
   volatile String leader = "n0";
   volatile OptionalLong pid = OptionalLong.empty();

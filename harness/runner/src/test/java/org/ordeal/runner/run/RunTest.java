@@ -12,7 +12,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.HistogramLogReader;
+import org.assertj.core.api.ThrowingConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,6 +123,68 @@ class RunTest {
     try (HistogramLogReader log = new HistogramLogReader(run.latency().toFile())) {
       assertThat(log.nextIntervalHistogram().getTag()).startsWith("send-warm-up");
     }
+  }
+
+  @Test
+  void shouldAgeOnlyTheFilesBeforeThatOfTheFirstProbe() {
+    List<Path> stores = new CopyOnWriteArrayList<>();
+    Map<String, Long> modified = new ConcurrentHashMap<>();
+    Progress progress =
+        _ ->
+            stores.stream()
+                .limit(1)
+                .flatMap(one -> Stream.of(one.resolve("log0"), one.resolve("log1")))
+                .filter(Files::exists)
+                .forEach(one -> modified.put(one.toFile().getName(), one.toFile().lastModified()));
+
+    Results results =
+        runWithOldStore(
+            one -> stores.add(Files.createFile(one.resolve("log0")).getParent()), progress);
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
+    long lastMonth = System.currentTimeMillis() - Duration.ofDays(30).toMillis();
+    assertThat(modified.get("log0")).isLessThan(lastMonth);
+    assertThat(modified.get("log1")).isGreaterThan(lastMonth);
+  }
+
+  @Test
+  void shouldNotPassWithoutAFileThatCanExpire() {
+    Results results = runWithOldStore(_ -> {}, _ -> {});
+
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(results.reason()).contains("no file can expire");
+  }
+
+  @Test
+  void shouldNotPassIfTheOldQueuesCannotBeSynced() {
+    Results results =
+        runWithOldStore(
+            one -> {
+              Files.createFile(one.resolve("log0"));
+              Path queues = Files.createDirectories(one.resolve("consumequeue/ordeal-past"));
+              Files.createSymbolicLink(queues.resolve("0"), one.resolve("missing"));
+            },
+            _ -> {});
+
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(results.reason()).contains("ordeal-past");
+  }
+
+  /** Runs with the first seed that makes files expire. The first probe is in the file log1. */
+  private Results runWithOldStore(ThrowingConsumer<Path> fillStore, Progress progress) {
+    FakeWorld world = new FakeWorld(Flaw.NONE);
+    world.logFile = "log1";
+    world.fillStore = fillStore;
+    Schedule longer = new Schedule(42, 30_000, KILL.faults());
+    RunSpec request =
+        request("durability", Topology.DLEDGER, Flush.SYNC, longer, Requirement.DOCUMENTED, 20);
+    RunSpec old =
+        LongStream.range(1, 100)
+            .mapToObj(request::withSeed)
+            .filter(one -> plan(world, one).store().pastBytes() > 0)
+            .findFirst()
+            .orElseThrow();
+    return runWith(world, Conduct.TAKES, old, progress, new Interruption()).results();
   }
 
   @Test
