@@ -63,7 +63,7 @@ public record KubernetesHosts(
             .toList();
     if (found.isEmpty()) {
       // rocketmq.example.com is no pod, and mq.internal no Service.
-      return labels.size() > 1 && !qualified && !ofKnownPod(labels.getFirst())
+      return labels.size() > 1 && !qualified && setsOf(labels.getFirst()).isEmpty()
           ? Optional.empty()
           : Optional.of(
               "the Service %s is in the namespace %s, not in %s"
@@ -94,10 +94,6 @@ public record KubernetesHosts(
 
   private List<KubeService> named(String service) {
     return services.stream().filter(one -> one.name.equals(service)).toList();
-  }
-
-  private boolean ofKnownPod(String pod) {
-    return !setsOf(pod).isEmpty();
   }
 
   private List<PodSet> setsOf(String pod) {
