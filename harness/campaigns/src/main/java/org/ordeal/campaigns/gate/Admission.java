@@ -57,14 +57,16 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     return ruleResults;
   }
 
-  /** Returns the failures that the stored results show for the rules that were not asked for. */
+  /** Returns the failures of single results, and those of the rules that were not asked for. */
   List<RuleResult> failuresOutside(List<PolicyRule> asked) {
     String system = release.build().system();
     BuildResults admitted = release.admittedBy(this);
-    return policy.rules().stream()
-        .filter(rule -> !asked.contains(rule) && rule.scope().isPossibleOn(system))
-        .flatMap(rule -> rule.on(system, null, "").evaluate(admitted, baseline).stream())
-        .filter(result -> result.status() == Status.FAIL)
+    Stream<RuleResult> ofRules =
+        policy.rules().stream()
+            .filter(rule -> !asked.contains(rule) && rule.scope().isPossibleOn(system))
+            .flatMap(rule -> rule.on(system, null, "").evaluate(admitted, baseline).stream());
+    return Stream.concat(evaluate().stream(), ofRules)
+        .filter(one -> one.status() == Status.FAIL)
         .toList();
   }
 

@@ -238,8 +238,8 @@ public final class Gate {
               .formatted(policy.name(), release));
     }
     ResultStore store = ResultStore.below(results).only(wanted);
-    ResultStore earlier =
-        ResultStore.below(named.baseline() == null ? baseline : store.baselines());
+    ResultStore compared = ResultStore.below(store.baselines());
+    ResultStore earlier = named.baseline() == null ? ResultStore.below(baseline) : compared;
     List<RuleResult> ruleResults = new ArrayList<>();
     List<RuleResult> unasked = new ArrayList<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
@@ -256,6 +256,9 @@ public final class Gate {
       }
       ruleResults.addAll(admission.evaluate());
       unasked.addAll(admission.failuresOutside(rules));
+      // A build's failures as a baseline count too. Its passes there do not.
+      BuildResults asBaseline = BuildResults.of(build, false, compared.only(wanted), this::judge);
+      unasked.addAll(new Admission(policy, today, asBaseline, before).failuresOutside(List.of()));
     }
     boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     List<RuleResult> admissions = new ArrayList<>(ruleResults);

@@ -194,6 +194,39 @@ class LackingWorkTest {
   }
 
   @Test
+  void shouldCountWhatABuildHasFailedAsABaseline() throws IOException {
+    new FakeRun().writeTo(store);
+    inBaseline(new FakeRun().lost(5, 1));
+    new FakeRun().seed(2).writeTo(store.resolve(ResultStore.BASELINE));
+    assertThat(decide("promises: [{}]", null).open()).isTrue();
+
+    new FakeRun().seed(3).lost(5, 1).writeTo(store.resolve(ResultStore.BASELINE));
+
+    assertThat(decide("promises: [{}]", null).summary(Verdict::label).verdict())
+        .isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
+  void shouldCountAWrongAnswerThatABuildGaveAsABaseline() throws IOException {
+    String policy = "promises: [{}]\nconformance: [{areas: [reply]}]";
+    new FakeRun().writeTo(store);
+    answers(store, "aa11", "");
+    assertThat(decide(policy, null).open()).isTrue();
+
+    answers(store.resolve(ResultStore.BASELINE), "aa11", "7");
+
+    assertThat(decide(policy, null).open()).isFalse();
+  }
+
+  @Test
+  void shouldNotCountWhatABuildHasPassedAsABaseline() throws IOException {
+    new FakeRun().system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(store);
+    new FakeRun().writeTo(store.resolve(ResultStore.BASELINE));
+
+    assertThat(decide("promises: [{}]", null).open()).isFalse();
+  }
+
+  @Test
   void shouldNotLetABuildWaiveItself() throws IOException {
     new FakeRun().seed(2).lost(5, 1).writeTo(store.resolve(ResultStore.BASELINE));
     new FakeRun().lost(5, 1).writeTo(store);

@@ -140,9 +140,8 @@ final class PreconditionWatch {
                     .filter(
                         precondition -> group.isReady(precondition, hit, earlier, cluster.nanos()))
                     .toList();
-            if (ready.contains(Precondition.WORK_DUE)) {
-              dueNanos = group.dueUnderFault(cluster.nanos()).orElse(0);
-            }
+            boolean work = ready.contains(Precondition.WORK_DUE);
+            dueNanos = work ? group.dueUnderFault(cluster.nanos()).orElse(0) : 0;
             return ready.equals(wanted);
           });
     }
