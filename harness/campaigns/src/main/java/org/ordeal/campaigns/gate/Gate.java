@@ -238,8 +238,9 @@ public final class Gate {
               .formatted(policy.name(), release));
     }
     ResultStore store = ResultStore.below(results).only(wanted);
-    ResultStore compared = ResultStore.below(store.baselines());
-    ResultStore earlier = named.baseline() == null ? ResultStore.below(baseline) : compared;
+    ResultStore earlier =
+        ResultStore.below(named.baseline() == null ? baseline : store.baselines());
+    var all = Stream.concat(results.stream(), store.baselines().stream()).toList();
     List<RuleResult> ruleResults = new ArrayList<>();
     List<RuleResult> unasked = new ArrayList<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
@@ -255,10 +256,10 @@ public final class Gate {
         ruleResults.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
       }
       ruleResults.addAll(admission.evaluate());
-      unasked.addAll(admission.failuresOutside(rules));
-      // A build's failures as a baseline count too. Its passes there do not.
-      BuildResults asBaseline = BuildResults.of(build, false, compared.only(wanted), this::judge);
-      unasked.addAll(new Admission(policy, today, asBaseline, before).failuresOutside(List.of()));
+      // A build's failures as a baseline count too, but its passes there meet no rule.
+      var ever = BuildResults.of(build, false, ResultStore.below(all).only(wanted), this::judge);
+      List<PolicyRule> done = ever.equals(now) ? rules : List.of();
+      unasked.addAll(new Admission(policy, today, ever, before).failuresOutside(done));
     }
     boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     List<RuleResult> admissions = new ArrayList<>(ruleResults);
