@@ -346,7 +346,7 @@ public final class TestCommand extends Subcommand {
             ? programCaveat(plan)
             : "Only these features are tested: %s. For the others, use 'ordeal run' with --like."
                 .formatted(String.join(", ", plan.workload().features())));
-    if (plan.store().pastBytes() == 0 && plan.instances().isEmpty()) {
+    if (plan.store().pastBytes(plan.configuration()) == 0 && plan.instances().isEmpty()) {
       caveats.add(
           "No file expires in this test: the load is too heavy for small files, or the settings of the store forbid them.");
     }

@@ -165,9 +165,14 @@ public record OldStore(Map<String, String> properties, boolean required) {
         .toList();
   }
 
-  /** Returns the bytes of old messages with which each log begins: two files and a little, or 0. */
-  public long pastBytes() {
-    long file = Long.parseLong(properties.getOrDefault(HarnessSetting.COMMIT_LOG_FILES.key(), "0"));
+  /**
+   * Returns the bytes of old messages with which each log begins: two files and a little, or 0.
+   *
+   * @param brokers their settings, in which the user's size of a file replaces the generated one
+   */
+  public long pastBytes(Configuration brokers) {
+    String key = HarnessSetting.COMMIT_LOG_FILES.key();
+    long file = properties.containsKey(key) ? brokers.number(key, 0) : 0;
     return file > SMALL_FILE_BYTES || file <= ROLLING_FILE_BYTES ? 0 : file * 2 + file / 10;
   }
 }

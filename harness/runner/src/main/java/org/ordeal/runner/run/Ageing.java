@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.PlannedNode;
@@ -42,15 +46,14 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   /** Time for a follower to store the first probe. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final String NEW_STORE = " To test a new store, add --property deleteWhen=04.";
-
   /** Begins the logs with the messages that {@link #backdate} makes old. Call it before a probe. */
   void fillLogs() throws InterruptedException {
     if (plan.store().required() && cluster.fillLogs(1)) {
       // An empty slave copies only the last file of its master.
       clock.poll(TOPICS_TIMEOUT, this::emptyReplicas, List::isEmpty);
     }
-    cluster.fillLogs(plan.store().pastBytes()); // If the brokers refuse, backdate finds no file.
+    // If the brokers refuse, backdate finds no file.
+    cluster.fillLogs(plan.store().pastBytes(plan.configuration()));
   }
 
   /**
@@ -63,11 +66,13 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * @throws IOException if the queues cannot be synced, or the files cannot be listed
    */
   void backdate(RunFacts facts) throws IOException, InterruptedException {
-    if (plan.store().pastBytes() == 0
+    if (plan.store().pastBytes(plan.configuration()) == 0
         || plan.request().cluster().properties().containsKey(Configuration.RESERVED_HOURS)) {
       return;
     }
     Map<String, List<Path>> old = new TreeMap<>();
+    // A slave that was empty has only the last file, so one broker of a group is enough.
+    Set<String> young = new TreeSet<>(cluster.groups());
     for (ClusterNode node : cluster.brokerNodes()) {
       Optional<Path> probed =
           clock.poll(
@@ -76,37 +81,38 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
               Optional::isPresent);
       if (probed.isPresent()) { // A replica that copies nothing is reported as such.
         FileTree.sync(node.store().resolve("consumequeue").resolve(LogOperations.PAST));
-        old.put(node.name(), CommitLogTail.before(probed.get()));
+        List<Path> files = CommitLogTail.before(probed.get());
+        old.put(node.name(), files);
+        young.removeIf(
+            group -> group.equals(node.member().group()) && files.stream().anyMatch(this::age));
       }
     }
-    // A slave that was empty has only the last file, so one broker with old files is enough.
-    if (old.values().stream().allMatch(List::isEmpty)) {
-      facts.addInconclusive(
-          InconclusiveReason.Kind.NOTHING_AT_STAKE,
-          "Ordeal found no log file with its old messages, so no file can expire." + NEW_STORE);
+    String advice = " To test a new store, add --property fileReservedTime=72.";
+    if (!young.isEmpty()) {
+      String text = "Ordeal could make no log file of %s old.".formatted(String.join(", ", young));
+      facts.addInconclusive(NOTHING_AT_STAKE, text + advice);
     } else if (!expired(old) && plan.store().required()) {
-      boolean apache = plan.traits().lineage() == SystemTraits.Lineage.APACHE;
-      progress.log(
-          "waiting for old files to expire"
-              + (apache ? ": Apache deletes none in its first minute" : ""));
+      progress.log("waiting for old files to expire: Apache deletes none in its first minute");
       if (!clock.poll(EXPIRY_TIMEOUT, () -> expired(old), done -> done)) {
-        facts.addInconclusive(
-            InconclusiveReason.Kind.NOTHING_AT_STAKE,
-            "No file of %s expired within %d s.%s"
-                .formatted(String.join(", ", old.keySet()), EXPIRY_TIMEOUT.toSeconds(), NEW_STORE));
+        String brokers = String.join(", ", old.keySet());
+        String text =
+            "No file of %s expired within %d s.".formatted(brokers, EXPIRY_TIMEOUT.toSeconds());
+        facts.addInconclusive(NOTHING_AT_STAKE, text + advice);
       }
     }
   }
 
   /** Ages the files, again after a late write, and removes each broker that has deleted some. */
   private boolean expired(Map<String, List<Path>> files) {
-    long old =
-        System.currentTimeMillis() - plan.configuration().retention().plusDays(365).toMillis();
-    files
-        .values()
-        .forEach(log -> log.forEach(file -> file.toFile().setLastModified(Math.max(0, old))));
+    files.values().forEach(log -> log.forEach(this::age));
     files.values().removeIf(log -> log.stream().anyMatch(Files::notExists));
     return files.isEmpty();
+  }
+
+  /** Makes a file a year older than the retention time, and returns whether that has worked. */
+  private boolean age(Path file) {
+    long millis = plan.configuration().retention().plusDays(365).toMillis();
+    return file.toFile().setLastModified(Math.max(0, System.currentTimeMillis() - millis));
   }
 
   /**

@@ -3,6 +3,8 @@ package org.ordeal.runner.run;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -204,7 +206,7 @@ public final class Run {
       try (var _ = disk.watch(clock)) {
         onCluster(run, context.runtime().launch(launch(run)));
         checkStores(run);
-      } catch (InterruptedException ended) {
+      } catch (InterruptedException | ClosedByInterruptException ended) {
         facts.addInconclusive(ENDED);
       } catch (ClusterException failed) {
         facts.addInconclusive(failed.kind, String.valueOf(failed.getMessage()));
@@ -226,7 +228,7 @@ public final class Run {
       interruption.done(Thread.currentThread());
       results.abandon(facts.history(clock.startMillis()), facts.evidence(), refused.exitCode());
       throw refused;
-    } catch (IOException ours) {
+    } catch (IOException | UncheckedIOException ours) {
       facts.addInconclusive("The run was aborted: %s.".formatted(ours.getMessage()));
     }
     interruption.done(Thread.currentThread());

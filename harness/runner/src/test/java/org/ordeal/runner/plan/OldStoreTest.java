@@ -100,8 +100,31 @@ class OldStoreTest {
             APACHE.withFullLoad(true),
             APACHE.withFaults(FaultRequest.parse(List.of("truncate")), Duration.ofMinutes(1)))) {
       assertThat(plan(spec).store().properties()).isEmpty();
-      assertThat(plan(spec).store().pastBytes()).isZero();
+      assertThat(plan(spec).store().pastBytes(plan(spec).configuration())).isZero();
     }
+  }
+
+  @Test
+  void shouldFillTheFilesThatTheBrokersReallyHave() {
+    RunSpec rolling =
+        RunSpec.of("application")
+            .withSystem("rocketmq")
+            .withFaults(FaultRequest.parse(List.of("kill-work-due")), Duration.ofMinutes(1));
+    Servers single = APACHE.cluster();
+    NodeFile usual = new NodeFile("a", "", Map.of(), Map.of(), List.of());
+
+    assertThat(pastBytes(rolling.withCluster(single))).isBetween(2L << 20, 3L << 20);
+    assertThat(pastBytes(rolling.withCluster(single.withProperties(Map.of(FILES, "4194304")))))
+        .isGreaterThan(8L << 20);
+    assertThat(pastBytes(rolling.withCluster(single.withProperties(Map.of(FILES, "67108864")))))
+        .isZero();
+    assertThat(pastBytes(rolling.withCluster(single.withFiles(Map.of("n0", usual), true))))
+        .isZero();
+  }
+
+  private static long pastBytes(RunSpec spec) {
+    RunPlan plan = plan(spec);
+    return plan.store().pastBytes(plan.configuration());
   }
 
   private static RunSpec rehearsal(String firstSize, String secondSize) {
@@ -123,7 +146,7 @@ class OldStoreTest {
     RunPlan plan = plan(rehearsal("1073741824", "1073741824"));
 
     assertThat(plan.store().required()).isTrue();
-    assertThat(plan.store().pastBytes()).isPositive();
+    assertThat(plan.store().pastBytes(plan.configuration())).isPositive();
     assertThat(plan.store().properties())
         .containsOnlyKeys(FILES, "deleteWhen", "cleanFileForciblyEnable");
     assertThat(plan.spec().brokerProperties()).containsAllEntriesOf(plan.store().properties());

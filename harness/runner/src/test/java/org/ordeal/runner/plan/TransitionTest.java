@@ -67,8 +67,9 @@ class TransitionTest {
   @ParameterizedTest
   @CsvSource({"UPGRADE", "CLOCK_STEP", "POWER_LOSS"})
   void shouldGiveEachTransitionFilesThatRollAndExpire(Transition transition) {
-    OldStore store = plan(SINGLE, List.of(transition)).store();
-    assertThat(store.pastBytes()).isPositive();
+    RunPlan plan = plan(SINGLE, List.of(transition));
+    OldStore store = plan.store();
+    assertThat(store.pastBytes(plan.configuration())).isPositive();
     assertThat(store.properties())
         .containsKey("mappedFileSizeConsumeQueue")
         .doesNotContainKey("storeType");

@@ -152,7 +152,7 @@ class RunTest {
     Results results = runWithOldStore(_ -> {}, _ -> {});
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(results.reason()).contains("no file can expire");
+    assertThat(results.reason()).contains("could make no log file of g0 old");
   }
 
   @Test
@@ -181,7 +181,9 @@ class RunTest {
     RunSpec old =
         LongStream.range(1, 100)
             .mapToObj(request::withSeed)
-            .filter(one -> plan(world, one).store().pastBytes() > 0)
+            .map(one -> plan(world, one))
+            .filter(plan -> plan.store().pastBytes(plan.configuration()) > 0)
+            .map(RunPlan::request)
             .findFirst()
             .orElseThrow();
     return runWith(world, Conduct.TAKES, old, progress, new Interruption()).results();
