@@ -70,8 +70,7 @@ final class FakeFleet implements Fleet {
       world.fillStore.accept(node.store());
       if (world.flaw != FakeWorld.Flaw.A_LOG_IS_NOT_ON_ITS_DISK || !node.name().equals("n1")) {
         Files.writeString(
-            node.store().resolve(world.logFile),
-            hidden + "ordeal:probe:%s:".formatted(crc("probe")));
+            node.store().resolve("log1"), hidden + "ordeal:probe:%s:".formatted(crc("probe")));
       }
     }
   }

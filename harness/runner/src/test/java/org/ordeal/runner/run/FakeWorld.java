@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -76,11 +77,8 @@ public final class FakeWorld {
   /** Waits in which n0 does not serve, and whether it uses a processor meanwhile. */
   final AtomicInteger waitsForStart = new AtomicInteger();
 
-  /** Name of the file that gets the first probe. */
-  volatile String logFile = "log";
-
-  /** Further files of each store. */
-  volatile ThrowingConsumer<Path> fillStore = _ -> {};
+  /** Writes the old files of a store. The first probe is in the file log1. */
+  volatile ThrowingConsumer<Path> fillStore = store -> Files.writeString(store.resolve("log0"), "");
 
   volatile String leader = "n0";
   volatile OptionalLong pid = OptionalLong.empty();

@@ -83,7 +83,9 @@ final class OneLogFleet implements Fleet {
   @Override
   public void setUp(String workload, Layout layout, Duration timeout) throws IOException {
     setUps++;
-    Files.write(cluster.node("n0").store().resolve("log"), MessageBody.of(Request.Probe.VALUE, 0));
+    Path store = cluster.node("n0").store();
+    Files.writeString(store.resolve("log0"), ""); // an old file, which a run may age
+    Files.write(store.resolve("log1"), MessageBody.of(Request.Probe.VALUE, 0));
   }
 
   @Override

@@ -170,10 +170,9 @@ class RunTest {
     assertThat(results.reason()).contains("ordeal-past");
   }
 
-  /** Runs with the first seed that makes files expire. The first probe is in the file log1. */
+  /** Runs with the first seed that makes files expire. */
   private Results runWithOldStore(ThrowingConsumer<Path> fillStore, Progress progress) {
     FakeWorld world = new FakeWorld(Flaw.NONE);
-    world.logFile = "log1";
     world.fillStore = fillStore;
     Schedule longer = new Schedule(42, 30_000, KILL.faults());
     RunSpec request =
