@@ -242,7 +242,7 @@ public final class Gate {
         ResultStore.below(named.baseline() == null ? baseline : store.baselines());
     var all = Stream.concat(results.stream(), store.baselines().stream()).toList();
     List<RuleResult> ruleResults = new ArrayList<>();
-    List<RuleResult> unasked = new ArrayList<>();
+    Set<RuleResult> unasked = new LinkedHashSet<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
     Map<Build, BuildResults> baselines = new HashMap<>();
     List<Build> subjects = rules.stream().map(d -> build(d.scope().system(), store)).toList();
@@ -256,6 +256,7 @@ public final class Gate {
         ruleResults.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
       }
       ruleResults.addAll(admission.evaluate());
+      unasked.addAll(admission.failuresOutside(rules));
       // A build's failures as a baseline count too, but its passes there meet no rule.
       var ever = BuildResults.of(build, false, ResultStore.below(all).only(wanted), this::judge);
       List<PolicyRule> done = ever.equals(now) ? rules : List.of();

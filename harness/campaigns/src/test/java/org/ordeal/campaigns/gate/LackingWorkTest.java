@@ -219,6 +219,19 @@ class LackingWorkTest {
   }
 
   @Test
+  void shouldNotLetPassesAsABaselineLowerAnOutageAtNight() throws IOException {
+    String policy = "promises: [{}, {stage: nightly, unavailability: 500ms}]";
+    new FakeRun().outage(900).writeTo(store);
+    new FakeRun().seed(2).outage(100).writeTo(store.resolve(ResultStore.BASELINE));
+    new FakeRun().seed(3).outage(100).writeTo(store.resolve(ResultStore.BASELINE));
+
+    assertThat(decide(policy, null).ruleResults())
+        .filteredOn(result -> result.status() == Status.FAIL)
+        .singleElement()
+        .matches(result -> result.message().contains("900.0 ms"));
+  }
+
+  @Test
   void shouldNotCountWhatABuildHasPassedAsABaseline() throws IOException {
     new FakeRun().system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(store);
     new FakeRun().writeTo(store.resolve(ResultStore.BASELINE));
