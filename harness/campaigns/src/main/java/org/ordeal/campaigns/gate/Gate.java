@@ -259,8 +259,9 @@ public final class Gate {
       unasked.addAll(admission.failuresOutside(rules));
       // A build's failures as a baseline count too, but its passes there meet no rule.
       var ever = BuildResults.of(build, false, ResultStore.below(all).only(wanted), this::judge);
-      List<PolicyRule> done = ever.equals(now) ? rules : List.of();
-      unasked.addAll(new Admission(policy, today, ever, before).failuresOutside(done));
+      // Without results as a baseline, the rules that were asked for are judged only below.
+      List<PolicyRule> skip = ever.equals(now) ? rules : List.of();
+      unasked.addAll(new Admission(policy, today, ever, before).failuresOutside(skip));
     }
     boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     List<RuleResult> admissions = new ArrayList<>(ruleResults);

@@ -74,12 +74,15 @@ record GroupLogs(
             send -> send.startNanos() < beforeNanos && isOnFollower(send) && lacks(leader, send));
   }
 
-  /** Returns by when a delayed message is due that a fault which begins now would hold up. */
+  /** Returns the due time of the first delayed message that a new fault could still hold up. */
   OptionalLong dueUnderFault(long nowNanos) {
     return nextDue(nowNanos + INJECTION_NANOS);
   }
 
-  /** Returns by when the first delayed message of the leader is due that is not due by a time. */
+  /**
+   * Returns when the leader's next delayed message after a time is due. The delay counts from the
+   * acknowledgement, so the message is certainly due then.
+   */
   OptionalLong nextDue(long fromNanos) {
     return sends.stream()
         .filter(send -> send.ok() && send.node().equals(leader) && fromNanos < send.dueNanos())

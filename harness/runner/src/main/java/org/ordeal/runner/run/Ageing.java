@@ -71,7 +71,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
       return;
     }
     Map<String, List<Path>> old = new TreeMap<>();
-    // A slave that was empty has only the last file, so one broker of a group is enough.
+    // Groups without an old file. One broker is enough: a new slave has only the last file.
     Set<String> young = new TreeSet<>(cluster.groups());
     for (ClusterNode node : cluster.brokerNodes()) {
       Optional<Path> probed =
