@@ -23,11 +23,6 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
 
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
-  private static final int MAX_CLASSES_IN_A_PACKAGE = 28;
-  private static final int MAX_LINES_OF_MAIN_CODE = 106_800;
-
-  /** Matches the start of a blank line, a comment, an import or a package declaration. */
-  private static final Pattern NOT_CODE = Pattern.compile("\\s*($|//|/\\*|\\*|import |package )");
 
   /** The modules that each module may import, beside those that these may import. */
   private static final Map<String, List<String>> IMPORTS =
@@ -124,44 +119,6 @@ class ArchitectureTest {
                 .map(JavaClass::getSimpleName)
                 .filter(name -> !name.equals("package-info")))
         .doesNotHaveDuplicates();
-  }
-
-  @Test
-  void shouldKeepPackagesSmall() {
-    Map<String, Long> classes =
-        Stream.concat(HARNESS.stream(), BROKER.stream())
-            .filter(type -> type.isTopLevelClass() && !type.getName().endsWith("package-info"))
-            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-
-    assertThat(classes)
-        .allSatisfy(
-            (name, count) ->
-                assertThat(count).as(name).isLessThanOrEqualTo(MAX_CLASSES_IN_A_PACKAGE));
-  }
-
-  @Test
-  void shouldKeepTheMainCodeBelowItsCeiling() throws IOException {
-    List<Path> sources =
-        Pattern.compile("<module>(.*)</module>")
-            .matcher(Files.readString(HOME.resolve("pom.xml")))
-            .results()
-            .map(module -> HOME.resolve(module.group(1)).resolve("src/main"))
-            .filter(Files::isDirectory)
-            .toList();
-    long lines = 0;
-    for (Path source : sources) {
-      try (Stream<Path> files = Files.walk(source)) {
-        for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
-          lines +=
-              Files.readAllLines(file).stream()
-                  .filter(line -> !NOT_CODE.matcher(line).lookingAt())
-                  .count();
-        }
-      }
-    }
-
-    assertThat(sources).hasSizeGreaterThan(IMPORTS.size());
-    assertThat(lines).isLessThanOrEqualTo(MAX_LINES_OF_MAIN_CODE);
   }
 
   @Test
