@@ -44,12 +44,15 @@
     <module>reports</module>
     <module>harness/model</module>
     <module>harness/verdict</module>
+    <module>harness/findings</module>
+    <module>harness/gate</module>
     <module>harness/cluster</module>
+    <module>harness/stores</module>
     <module>harness/lint</module>
     <module>harness/conformance</module>
     <module>harness/runner</module>
     <module>harness/explore</module>
-    <module>harness/campaigns</module>
+    <module>harness/suite</module>
     <module>harness/live</module>
     <module>harness/kubernetes</module>
     <module>harness/cli</module>

@@ -41,7 +41,22 @@
     <dependencies>
       <dependency>
         <groupId>org.ordeal</groupId>
-        <artifactId>ordeal-campaigns</artifactId>
+        <artifactId>ordeal-stores</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-gate</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-findings</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-suite</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-campaigns</artifactId>
+      <artifactId>ordeal-suite</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ordeal</groupId>

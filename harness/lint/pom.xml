@@ -17,6 +17,10 @@
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-findings</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
       <artifactId>ordeal-verdict</artifactId>
     </dependency>
     <dependency>

@@ -17,6 +17,10 @@
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-stores</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
       <artifactId>ordeal-cluster</artifactId>
     </dependency>
     <dependency>

@@ -8,12 +8,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
+import org.ordeal.suite.gate.Gate.RuleResult;
+import org.ordeal.suite.gate.Gate.Status;
 
 /**
  * The search for the forks of a shared build that a policy catches, by binary splitting (adaptive

@@ -34,15 +34,18 @@ class ArchitectureTest {
           Map.entry("model", List.of("history")),
           Map.entry("workloads", List.of("checks")),
           Map.entry("verdict", List.of("checks", "model")),
-          Map.entry("lint", List.of("verdict")),
+          Map.entry("findings", List.of("verdict")),
+          Map.entry("gate", List.of("model")),
+          Map.entry("lint", List.of("findings")),
           Map.entry("cluster", List.of("model", "faults", "workloads")),
           Map.entry("conformance", List.of("cluster", "reports")),
-          Map.entry("runner", List.of("cluster", "verdict", "reports")),
+          Map.entry("stores", List.of("cluster", "verdict")),
+          Map.entry("runner", List.of("stores", "reports")),
           Map.entry("explore", List.of("runner")),
-          Map.entry("campaigns", List.of("explore", "conformance")),
+          Map.entry("suite", List.of("explore", "conformance", "gate")),
           Map.entry("live", List.of("runner")),
           Map.entry("kubernetes", List.of("live")),
-          Map.entry("cli", List.of("campaigns", "kubernetes", "lint")),
+          Map.entry("cli", List.of("suite", "kubernetes", "lint")),
           Map.entry("detection", List.of("cli")));
 
   private static final JavaClasses HARNESS = compiled(IMPORTS.keySet().stream());

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.suite.gate.FirstPolicy;
 
 class DetectCommandTest {
 

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.campaigns.gate.Build.Provenance;
 import org.ordeal.cli.Main;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.suite.gate.Build.Provenance;
 
 /**
  * Gates a build with the commands of the tutorial and a part of the first policy. {@code

@@ -2,9 +2,9 @@ package org.ordeal.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.ordeal.campaigns.gate.Gate.Status.FAIL;
-import static org.ordeal.campaigns.gate.Gate.Status.OK;
-import static org.ordeal.campaigns.gate.Gate.Status.UNMET;
+import static org.ordeal.suite.gate.Gate.Status.FAIL;
+import static org.ordeal.suite.gate.Gate.Status.OK;
+import static org.ordeal.suite.gate.Gate.Status.UNMET;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.detection.Scoreboard.ForkTry;
+import org.ordeal.suite.gate.Gate.RuleResult;
+import org.ordeal.suite.gate.Gate.Status;
 
 /** Forks are letters, of which z is a control, and the rules are 1 and 2. */
 class ScoreboardTest {

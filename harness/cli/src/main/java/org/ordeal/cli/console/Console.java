@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.ordeal.campaigns.Job;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.MessageCounts;
@@ -27,6 +25,8 @@ import org.ordeal.reports.html.Figures;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.suite.Job;
+import org.ordeal.suite.Testbed;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**

@@ -8,11 +8,6 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.Shard;
-import org.ordeal.campaigns.Testbed;
-import org.ordeal.campaigns.gate.Gate;
-import org.ordeal.campaigns.gate.Gate.GateResult;
-import org.ordeal.campaigns.gate.Work;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -20,6 +15,11 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.reports.summary.SummaryWriter;
 import org.ordeal.runner.run.Invocation;
+import org.ordeal.suite.Shard;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.gate.Gate;
+import org.ordeal.suite.gate.Gate.GateResult;
+import org.ordeal.suite.gate.Work;
 
 /**
  * The progress and the summary of {@code gate}, {@code matrix} and {@code test}. The files are

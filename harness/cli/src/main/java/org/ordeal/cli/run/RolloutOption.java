@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.RocketmqProvider;
@@ -23,6 +22,7 @@ import org.ordeal.model.run.RunSpec.Rollout;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.suite.Testbed;
 import picocli.CommandLine.Option;
 
 /** The option {@code --to} of {@code ordeal test}. */

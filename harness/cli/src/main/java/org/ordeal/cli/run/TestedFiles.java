@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import org.ordeal.campaigns.events.Fix;
 import org.ordeal.lint.deployment.Clusters;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
+import org.ordeal.suite.events.Fix;
 
 /** The user's files in {@code ordeal test}; they are only read. */
 record TestedFiles(List<PropertyLines> files) {

@@ -14,7 +14,6 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.message.Message;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.cli.bench.BrokerSpeed.Side;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.configuration.Flush;
@@ -25,6 +24,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.timeline.LatencySummary;
 import org.ordeal.runner.load.SteadyRate;
+import org.ordeal.suite.Testbed;
 
 /**
  * Measures how much Ordeal slows a cluster down: {@code ObserverEffect SYSTEM SECONDS

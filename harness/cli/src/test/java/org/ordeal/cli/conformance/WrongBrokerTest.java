@@ -20,9 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.campaigns.AcceptedDifferences;
-import org.ordeal.campaigns.ConformanceSession;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireFormat;
@@ -34,6 +31,9 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.suite.AcceptedDifferences;
+import org.ordeal.suite.ConformanceSession;
+import org.ordeal.suite.Testbed;
 
 /**
  * The command against a server that creates topics and serves nothing else. It gives one right

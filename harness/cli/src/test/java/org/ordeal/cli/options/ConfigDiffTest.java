@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.faults.PlannedNode;
@@ -37,6 +36,7 @@ import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.suite.Testbed;
 import picocli.CommandLine;
 
 /** A run of {@code --like} keeps each setting of the files, or notes that it does not. */

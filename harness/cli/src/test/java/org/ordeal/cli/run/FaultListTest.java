@@ -6,9 +6,9 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.ordeal.campaigns.events.TestEvent;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.suite.events.TestEvent;
 
 /** All commands take their names of faults from one list. */
 class FaultListTest {

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.PlannedBroker;
@@ -21,6 +20,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.suite.Testbed;
 
 class RolloutOptionTest {
   @TempDir private Path scratch;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.campaigns.events.Fix;
 import org.ordeal.lint.deployment.Deployment;
+import org.ordeal.suite.events.Fix;
 
 class TestedFilesTest {
 

@@ -27,7 +27,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.FileTree;
-import org.ordeal.runner.store.StoreVerdict;
+import org.ordeal.stores.StoreVerdict;
 
 /**
  * Recovers a store by starting the broker of a running cluster on it. The node's store is a

@@ -37,7 +37,7 @@ import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Recovery.RecoveryResult;
-import org.ordeal.runner.store.StoreCheck;
+import org.ordeal.stores.StoreCheck;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;

@@ -59,7 +59,7 @@ import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.program.RunningProgram;
-import org.ordeal.runner.store.StoreVerdict;
+import org.ordeal.stores.StoreVerdict;
 import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.workloads.ProcessLog;

@@ -1,5 +1,0 @@
-/** The campaign of {@code ordeal test}: the events that operators fear, on one configuration. */
-@NullMarked
-package org.ordeal.campaigns.events;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Many runs. The packages below make specifications and sum up results; {@link
- * org.ordeal.campaigns.Campaign} is the only loop that executes them, and knows none of its
- * callers.
- */
-@NullMarked
-package org.ordeal.campaigns;
-
-import org.jspecify.annotations.NullMarked;

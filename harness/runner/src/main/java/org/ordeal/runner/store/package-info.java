@@ -1,5 +1,0 @@
-/** The check of the files that Apache RocketMQ stores. It only reads. */
-@NullMarked
-package org.ordeal.runner.store;
-
-import org.jspecify.annotations.NullMarked;

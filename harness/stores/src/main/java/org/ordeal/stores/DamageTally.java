@@ -1,0 +1,79 @@
+package org.ordeal.stores;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAccumulator;
+import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
+import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.stores.StoreReport.StoredAt;
+
+/** Collects what is found in one store, in memory that does not grow with its log. */
+final class DamageTally {
+  private static final int MAX_LISTED = 1_000;
+  private static final int MAX_LISTED_IN_STORE = 50_000;
+  private static final int MAX_ID_LENGTH = 64;
+
+  /** The messages of one queue that have one kind of damage. */
+  static final class Affected {
+    final List<StoredAt> messages = new ArrayList<>();
+    long count;
+  }
+
+  final Map<DamageKind, Map<String, Affected>> damages = new EnumMap<>(DamageKind.class);
+  final Set<String> notes = new TreeSet<>();
+  final Set<String> unread = new TreeSet<>();
+
+  /** The furthest position of the log to which a wrong queue entry reaches. */
+  final LongAccumulator wrongEnd = new LongAccumulator(Math::max, 0);
+
+  private long listed;
+
+  Affected add(DamageKind kind, String subject) {
+    return damages
+        .computeIfAbsent(kind, _ -> new LinkedHashMap<>())
+        .computeIfAbsent(subject, _ -> new Affected());
+  }
+
+  void add(DamageKind kind, ParsedRecord message, long position) {
+    String id = message.property("UNIQ_KEY");
+    add(
+        kind,
+        queueOf(message),
+        new StoredAt(message.offset(), position, id.length() > MAX_ID_LENGTH ? "" : id));
+  }
+
+  void add(DamageKind kind, String queue, StoredAt message) {
+    Affected all = add(kind, queue);
+    if (++all.count > 2 && (all.count > MAX_LISTED + 1 || ++listed > MAX_LISTED_IN_STORE)) {
+      all.messages.removeLast();
+    }
+    all.messages.add(message);
+  }
+
+  /**
+   * Returns the cause of a queue's damage. A wrong entry takes the place of messages in its own
+   * queue. In other queues it hides only the messages before its end, where dispatching resumes.
+   */
+  DamageKind cause(DamageKind kind, String queue) {
+    Affected hidden = damages.getOrDefault(DamageKind.HIDDEN_MESSAGE, Map.of()).get(queue);
+    boolean follows =
+        damages.getOrDefault(DamageKind.WRONG_ENTRY, Map.of()).containsKey(queue)
+            || (hidden != null && hidden.messages.getLast().position() < wrongEnd.get());
+    return follows && (kind == DamageKind.HIDDEN_MESSAGE || kind == DamageKind.MOVED_MESSAGE)
+        ? DamageKind.WRONG_ENTRY
+        : kind;
+  }
+
+  static boolean isEssential(String part) {
+    return part.matches("(commitlog|consumequeue|config/).*\\)|batchconsumequeue|light queues");
+  }
+
+  static String queueOf(ParsedRecord message) {
+    return message.topic() + "/" + message.queue();
+  }
+}

@@ -1,0 +1,155 @@
+package org.ordeal.stores;
+
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
+import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.stores.StoreReport.StoredAt;
+
+/**
+ * Merges one consume queue with the records of the log; both are in the order of their positions.
+ * An entry has a position (8 bytes), a size (4) and the hash of a tag (8).
+ */
+final class QueueScan {
+  static final int ENTRY_BYTES = 20;
+
+  /** The size in the entries that fill a file up to the first message of its queue. */
+  private static final int FILLER = Integer.MAX_VALUE;
+
+  private record QueueSlot(long position, int size, long tag) {}
+
+  final String topic;
+
+  /** False for the queues of a deleted topic. */
+  final boolean checked;
+
+  /** The end in the log of the last entry's message. */
+  final long dispatched;
+
+  /** The offset that the next message gets after a start; complete after {@link #finish}. */
+  long nextOffset;
+
+  long firstMillis = Long.MAX_VALUE;
+  long firstOffset = Long.MAX_VALUE;
+
+  private final NumberedFiles entries;
+  private final String name;
+  private final StoreScan store;
+
+  /** The first blank entry of the last three files, where {@code ConsumeQueue.recover} stops. */
+  private final long end;
+
+  private long cursor;
+  private long lastOffset = -1;
+
+  QueueScan(StoreScan store, String topic, String name, NumberedFiles entries) {
+    this.store = store;
+    this.topic = topic;
+    this.name = name;
+    this.entries = entries;
+    checked = store.metadata.hasQueueFiles(topic, true);
+    cursor = entries.start() / ENTRY_BYTES;
+    long offset = entries.startOfLast(3) / ENTRY_BYTES;
+    long reached = 0;
+    for (QueueSlot one = at(offset); one.position >= 0 && one.size > 0; one = at(++offset)) {
+      reached = one.size == FILLER ? 0 : one.position + one.size;
+    }
+    end = offset;
+    dispatched = reached;
+  }
+
+  private QueueSlot at(long offset) {
+    long at = offset * ENTRY_BYTES;
+    return new QueueSlot(entries.getLong(at), entries.getInt(at + 8), entries.getLong(at + 12));
+  }
+
+  /** Takes the next record of this queue. */
+  void accept(ParsedRecord message, long position) {
+    long offset = message.offset();
+    QueueSlot found = offset < end ? at(offset) : new QueueSlot(0, 0, 0);
+    // Delays keep a time in place of the hash, and extended queues an address.
+    boolean hashed = !topic.equals(StoreMetadata.DELAYS) && found.tag > Long.MIN_VALUE / 2;
+    long tag =
+        hashed && !StoreScan.isTorn(message) ? message.property("TAGS").hashCode() : found.tag;
+    if (offset == 0 && cursor == 0 && lastOffset >= 0 && found.position == position) {
+      Stream.of(DamageKind.HIDDEN_MESSAGE, DamageKind.REUSED_OFFSET)
+          .forEach(kind -> store.found.damages.getOrDefault(kind, new HashMap<>()).remove(name));
+      store.found.notes.add(
+          "The queues of %s began again at offset 0, as after a deletion. Older messages are not served."
+              .formatted(topic));
+    }
+    if (found.size == message.size()
+        && isPartOf(found.position, position)
+        && (offset >= cursor || found.position == position)) {
+      passOver(offset, Long.MAX_VALUE);
+      cursor = Math.max(cursor, offset + 1);
+      if (found.position != position || found.tag != tag) {
+        store.found.add(
+            isPartOf(found.tag, tag) ? DamageKind.TORN_ENTRY : DamageKind.WRONG_ENTRY,
+            message,
+            position);
+      }
+    } else {
+      mismatch(message, position, found);
+    }
+    firstOffset = Math.min(firstOffset, offset);
+    lastOffset = offset;
+  }
+
+  /** Pages and sectors end between the halves of a number, or between numbers. */
+  private static boolean isPartOf(long found, long right) {
+    return found == right
+        || found == 0
+        || found == right >>> 32 << 32
+        || found == right << 32 >>> 32;
+  }
+
+  private void mismatch(ParsedRecord message, long position, QueueSlot found) {
+    long offset = message.offset();
+    boolean blank = found.size == 0 || found.size == FILLER;
+    Optional<ParsedRecord> served =
+        blank
+            ? Optional.empty()
+            : store.recordOf(name, found.position).filter(one -> one.size() == found.size);
+    boolean wrong = !blank && served.isEmpty();
+    passOver(wrong ? offset : end, position);
+    if (cursor < end && at(cursor).position == position && at(cursor).size == message.size()) {
+      cursor++;
+      store.found.add(DamageKind.MOVED_MESSAGE, message, position);
+    } else if (wrong) {
+      cursor += cursor == offset ? 1 : 0;
+      store.found.add(DamageKind.WRONG_ENTRY, message, position);
+      store.found.wrongEnd.accumulate(found.position + found.size);
+    } else if (served.filter(other -> other.offset() == offset).isPresent()) {
+      store.found.add(DamageKind.REUSED_OFFSET, message, position);
+    } else if (offset < end || position < dispatched || !store.willDispatch(position)) {
+      store.found.add(DamageKind.HIDDEN_MESSAGE, message, position);
+    }
+  }
+
+  /** Reports the entries before an offset and a position, for which the log had no record. */
+  private void passOver(long offset, long position) {
+    while (cursor < offset && at(cursor).position < position) {
+      QueueSlot one = at(cursor);
+      if (one.size > 0 && one.size != FILLER && one.position >= store.start) {
+        DamageKind kind =
+            store.isBroken(one.position) ? DamageKind.BROKEN_LOG : DamageKind.WRONG_ENTRY;
+        store.found.add(kind, name, new StoredAt(cursor, one.position, ""));
+        store.found.wrongEnd.accumulate(
+            kind == DamageKind.WRONG_ENTRY ? one.position + one.size : 0);
+      }
+      cursor = Math.max(cursor + 1, entries.skipGap(cursor * ENTRY_BYTES) / ENTRY_BYTES);
+    }
+  }
+
+  /** Ends the merge. The next start drops the entries from a position of the log on. */
+  void finish(long dropped) {
+    passOver(end, dropped);
+    nextOffset = Math.max(cursor, lastOffset + 1);
+    firstOffset = Math.min(firstOffset, nextOffset);
+    if (cursor < end && !store.running) {
+      store.found.notes.add("The next start drops queue entries beyond the end of the log.");
+    }
+  }
+}

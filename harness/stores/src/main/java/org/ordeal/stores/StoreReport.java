@@ -1,0 +1,102 @@
+package org.ordeal.stores;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.ArrayList;
+import java.util.List;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.history.text.Plurals;
+
+/**
+ * The result of checking one store. It has no body of a message. Immutable.
+ *
+ * @param messages intact records of the log
+ * @param notes sentences on what is no damage, such as what the next start repairs
+ * @param unread parts of the store that were not examined
+ */
+public record StoreReport(
+    String store,
+    long messages,
+    List<StoreDamage> damages,
+    List<String> notes,
+    List<String> unread) {
+  private static final int MAX_LINES = 10;
+
+  /**
+   * One kind of damage to one queue or file.
+   *
+   * @param cause the damage from which it follows, or else its own kind
+   * @param subject {@code TOPIC/QUEUE}, or a file and what is wrong with it
+   * @param count affected messages or entries; 0 for a file
+   * @param messages the first 1,000 of them or fewer, and the last
+   * @param intactIn the stores whose logs have the bytes of all these messages
+   * @param defects ids of the known defects that can do this
+   * @param remedy the steps of the repair
+   */
+  public record StoreDamage(
+      DamageKind kind,
+      DamageKind cause,
+      String subject,
+      long count,
+      List<StoredAt> messages,
+      List<String> intactIn,
+      List<String> defects,
+      String remedy) {
+    /** Returns one sentence: which messages are affected, and where their bytes are. */
+    public String describe() {
+      if (messages.isEmpty()) {
+        return subject + ".";
+      }
+      StoredAt first = messages.getFirst();
+      StoredAt last = messages.getLast();
+      return "%s: %s; %s."
+          .formatted(
+              subject,
+              count == 1 ? first : "%d messages, from %s to %s".formatted(count, first, last),
+              intactIn.isEmpty()
+                  ? "no given store has all the bytes"
+                  : "the bytes are in " + String.join(", ", intactIn));
+    }
+  }
+
+  /** A message by its queue offset, its position in the log, and its producer's id if known. */
+  public record StoredAt(long offset, long position, String id) {
+    @Override
+    public String toString() {
+      return "offset %d (log position %d)".formatted(offset, position);
+    }
+  }
+
+  /** Returns the verdict, which is unknown if a log, queues or metadata were not read. */
+  @JsonProperty
+  public Verdict verdict() {
+    return Verdict.of(!damages.isEmpty(), unread.stream().anyMatch(DamageTally::isEssential));
+  }
+
+  /** Returns the report for a console. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    String state = damages.isEmpty() ? "pass: no damage" : "fail: damaged";
+    state = verdict() == Verdict.UNKNOWN ? "unknown: only a part was read" : state;
+    lines.add("%s: %s (%s).".formatted(store, state, Plurals.counted(messages, "message")));
+    for (DamageKind kind : damages.stream().map(StoreDamage::kind).distinct().toList()) {
+      List<StoreDamage> alike = damages.stream().filter(one -> one.kind == kind).toList();
+      lines.add("  %s: %s".formatted(kind.label(), kind.meaning));
+      alike.stream().limit(MAX_LINES).forEach(one -> lines.add("    " + one.describe()));
+      if (alike.size() > MAX_LINES) {
+        lines.add("    --json lists %d more.".formatted(alike.size() - MAX_LINES));
+      }
+      String known = String.join(", ", alike.getFirst().defects);
+      lines.add(
+          known.isEmpty()
+              ? "    No known defect does this."
+              : "    Known defects that do this: %s ('ordeal help findings ID').".formatted(known));
+      lines.add("    What to do: " + alike.getFirst().remedy);
+    }
+    notes.forEach(note -> lines.add("  note: " + note));
+    if (!unread.isEmpty()) {
+      lines.add("  not read: %s.".formatted(String.join(", ", unread)));
+    }
+    return lines;
+  }
+}

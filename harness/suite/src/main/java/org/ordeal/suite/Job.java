@@ -1,0 +1,60 @@
+package org.ordeal.suite;
+
+import java.util.function.Function;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.SpecFile;
+import org.ordeal.runner.run.Invocation;
+
+/**
+ * One piece of work for a {@link Campaign}. Two jobs with equal number, title and digest are the
+ * same job. Immutable.
+ *
+ * @param <R> the result that the caller keeps of it
+ * @param number from 0; chooses the {@link Shard}, and tells repetitions of one specification apart
+ * @param title for the progress line; empty for no line
+ * @param digest of its specification
+ */
+public record Job<R>(int number, String title, String digest, JobBody<R> body) {
+
+  /** The work of a job. */
+  public sealed interface JobBody<R> {}
+
+  /** A run, which the campaign itself plans and executes. */
+  record OnCluster<R>(RunSpec spec, Invocation invocation, Function<JobOutcome, R> summary)
+      implements JobBody<R> {}
+
+  /** Work that throws {@link InterruptedException} where the user asked to stop. */
+  @FunctionalInterface
+  public non-sealed interface Interruptible<R> extends JobBody<R> {
+    R run() throws InterruptedException;
+  }
+
+  /**
+   * Returns the job that executes a run.
+   *
+   * @param summary is called once for each try, also for one that the user has cut short
+   */
+  public static <R> Job<R> ofRun(
+      String title, RunSpec spec, Invocation invocation, Function<JobOutcome, R> summary) {
+    return new Job<>(0, title, SpecFile.digest(spec), new OnCluster<>(spec, invocation, summary));
+  }
+
+  /**
+   * Returns a job that is no run, such as an exploration or a conformance case.
+   *
+   * @param spec a document that describes the work completely
+   */
+  public static <R> Job<R> of(String title, Object spec, Interruptible<R> work) {
+    return new Job<>(0, title, Documents.digest(spec), work);
+  }
+
+  boolean measuresSpeed() {
+    return body instanceof OnCluster<R> run && run.spec().load().measuresSpeed();
+  }
+
+  /** Returns the same work under another number. */
+  public Job<R> numbered(int other) {
+    return new Job<>(other, title, digest, body);
+  }
+}
