@@ -16,12 +16,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.anomaly.DamageKind;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.stores.StoreReport.StoreDamage;
 import org.ordeal.stores.StoreReport.StoredAt;
-import org.ordeal.verdict.findings.KnownDefect;
-import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Checks the stores of one broker group of Apache RocketMQ 4.x or 5.x, each by itself and against
@@ -258,11 +255,6 @@ public final class StoreCheck {
   }
 
   private StoreReport report(StoreScan store) {
-    Optional<String> source =
-        stores.stream()
-            .filter(other -> !store.found.damages.isEmpty() && other.canReplace(store))
-            .max(Comparator.comparingLong(other -> other.end))
-            .map(other -> names.apply(other.root));
     long behind = stores.stream().mapToLong(one -> one.end - store.end).max().orElse(0);
     if (behind > 0 && !store.running) {
       store.found.notes.add("The log is %d bytes behind the longest replica.".formatted(behind));
@@ -270,11 +262,9 @@ public final class StoreCheck {
     List<StoreDamage> damages = new ArrayList<>();
     for (var ofKind : store.found.damages.entrySet()) {
       DamageKind kind = ofKind.getKey();
-      String remedy = kind.remedy(source);
       for (var affected : ofKind.getValue().entrySet()) {
         String subject = affected.getKey();
         DamageKind cause = store.found.cause(kind, subject);
-        List<String> defects = defects(cause, store.topology());
         long count = affected.getValue().count;
         List<StoredAt> all = List.copyOf(affected.getValue().messages);
         List<String> intact =
@@ -282,7 +272,7 @@ public final class StoreCheck {
                 .filter(it -> count > 0 && all.stream().allMatch(one -> has(it, subject, one)))
                 .map(it -> names.apply(it.root))
                 .toList();
-        damages.add(new StoreDamage(kind, cause, subject, count, all, intact, defects, remedy));
+        damages.add(new StoreDamage(kind, cause, subject, count, all, intact));
       }
     }
     damages.sort(
@@ -294,17 +284,6 @@ public final class StoreCheck {
         List.copyOf(damages),
         List.copyOf(store.found.notes),
         List.copyOf(store.found.unread));
-  }
-
-  private static List<String> defects(DamageKind kind, Topology topology) {
-    return KnownDefects.all().stream()
-        .filter(one -> one.signatures().stores().contains(kind))
-        .filter(
-            one ->
-                Stream.ofNullable(one.configuration().topologies())
-                    .allMatch(all -> all.contains(topology)))
-        .map(KnownDefect::id)
-        .toList();
   }
 
   private static boolean has(StoreScan store, String queue, StoredAt message) {

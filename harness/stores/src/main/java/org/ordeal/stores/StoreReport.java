@@ -30,8 +30,6 @@ public record StoreReport(
    * @param count affected messages or entries; 0 for a file
    * @param messages the first 1,000 of them or fewer, and the last
    * @param intactIn the stores whose logs have the bytes of all these messages
-   * @param defects ids of the known defects that can do this
-   * @param remedy the steps of the repair
    */
   public record StoreDamage(
       DamageKind kind,
@@ -39,9 +37,7 @@ public record StoreReport(
       String subject,
       long count,
       List<StoredAt> messages,
-      List<String> intactIn,
-      List<String> defects,
-      String remedy) {
+      List<String> intactIn) {
     /** Returns one sentence: which messages are affected, and where their bytes are. */
     public String describe() {
       if (messages.isEmpty()) {
@@ -86,12 +82,9 @@ public record StoreReport(
       if (alike.size() > MAX_LINES) {
         lines.add("    --json lists %d more.".formatted(alike.size() - MAX_LINES));
       }
-      String known = String.join(", ", alike.getFirst().defects);
-      lines.add(
-          known.isEmpty()
-              ? "    No known defect does this."
-              : "    Known defects that do this: %s ('ordeal help findings ID').".formatted(known));
-      lines.add("    What to do: " + alike.getFirst().remedy);
+    }
+    if (!damages.isEmpty()) {
+      lines.add("  Copy the store before you start its broker: a start may truncate the log.");
     }
     notes.forEach(note -> lines.add("  note: " + note));
     if (!unread.isEmpty()) {

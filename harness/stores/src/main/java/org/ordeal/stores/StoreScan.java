@@ -333,20 +333,6 @@ final class StoreScan {
     return queues.containsKey(queue) ? queues.get(queue).firstOffset : Long.MAX_VALUE;
   }
 
-  /** Returns whether this store passes and has every message of another, whose log it reads. */
-  boolean canReplace(StoreScan other) {
-    boolean can =
-        found.damages.isEmpty() && found.unread.stream().noneMatch(DamageTally::isEssential);
-    for (long at = other.log.find(other.start, other.end); can && at >= 0 && at < other.end; ) {
-      Optional<ParsedRecord> one = other.log.record(at);
-      int torn = one.filter(StoreScan::isTorn).map(it -> it.properties().length()).orElse(0);
-      int size = one.map(ParsedRecord::size).orElse(1);
-      can = at < end && log.hasSame(other.log, at, size - torn);
-      at = other.log.find(at + size, other.end);
-    }
-    return can;
-  }
-
   boolean isBroken(long position) {
     var hole = holes.floorEntry(position);
     return hole != null && position < hole.getValue();

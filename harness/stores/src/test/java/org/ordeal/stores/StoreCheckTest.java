@@ -63,28 +63,12 @@ class StoreCheckTest {
     Files.write(cut.logFile(0), Arrays.copyOf(Files.readAllBytes(cut.logFile(0)), 1024));
     for (WrittenStore master : List.of(sent("empty", 0), cut)) {
       assertThat(verdicts(master, slave)).containsExactly(Verdict.FAIL, Verdict.PASS);
-      assertThat(damages(master, slave))
-          .allMatch(one -> one.remedy().contains("a copy of " + slave.root));
     }
   }
 
   @Test
-  void shouldCopyOnlyFromASoundStoreThatHasEveryMessage() throws IOException {
+  void shouldRefuseStoresOfDifferentGroups() throws IOException {
     WrittenStore store = sent("store", 60);
-    store.overwrite(store.positions.get(3) + 90, new byte[1]);
-    store.overwrite(store.end - 20, new byte[20]);
-    WrittenStore expired = sent("expired", 60);
-    Files.delete(expired.logFile(0));
-    WrittenStore damaged = sent("damaged", 60).text("commitlog/x", "x");
-    WrittenStore unread = sent("unread", 60).text("config/topics/CURRENT", "");
-    WrittenStore foreign = sent("foreign", 0);
-    foreign.body = "another";
-    for (WrittenStore other :
-        List.of(expired, damaged, unread, sent("late", 59), foreign.send(70, true))) {
-      assertThat(damages(store, other)).noneMatch(one -> one.remedy().contains("a copy of"));
-      assertThat(damages(other, store)).noneMatch(one -> one.remedy().contains("a copy of"));
-    }
-    assertThat(damages(store, sent("whole", 60)).getFirst().remedy()).contains("a copy of");
     assertThatThrownBy(() -> reports(store, sound("dledger", true)))
         .isInstanceOf(UsageException.class);
   }
@@ -177,7 +161,7 @@ class StoreCheckTest {
       assertThat(counts(replica, store)).containsExactly("broken-log 0", "broken-log 1");
       assertThat(damages(replica, store).getLast().intactIn())
           .containsExactly(replica.root.toString());
-      assertThat(Documents.text(reports(store))).contains("remedy").doesNotContain("secret");
+      assertThat(Documents.text(reports(store))).contains("intactIn").doesNotContain("secret");
     }
   }
 
@@ -206,7 +190,6 @@ class StoreCheckTest {
     store.entry(0, 9, 0, new byte[8]);
     store.overwrite(store.end - 20, new byte[20]);
     assertThat(counts(store)).containsExactly("torn-message 1", "torn-entry 2");
-    assertThat(damages(store).getLast().defects()).containsExactly("torn-queue-entry");
   }
 
   @ParameterizedTest
@@ -223,7 +206,6 @@ class StoreCheckTest {
     WrittenStore store = sound("n0", true);
     store.entry(0, 10, 0, ByteBuffer.allocate(8).putLong(store.positions.get(21)).array());
     assertThat(counts(store)).containsExactly("wrong-entry 1");
-    assertThat(damages(store).getFirst().defects()).contains("other-queues");
   }
 
   @ParameterizedTest
@@ -273,7 +255,6 @@ class StoreCheckTest {
         .containsExactlyInAnyOrderElementsOf(store.positions.subList(60, 62));
     Arrays.fill(store.offsets, 30);
     assertThat(counts(store.send(4, true))).containsExactly("reused-offset 2", "reused-offset 2");
-    assertThat(damages(store)).allMatch(one -> one.defects().contains("short-queues"));
   }
 
   @Test
@@ -303,7 +284,6 @@ class StoreCheckTest {
     assertThat(counts(master, slave)).containsExactly("longer-replica 1");
     master.body = "another";
     assertThat(counts(master.send(3, true), slave)).containsExactly("diverged-log 1");
-    assertThat(damages(master, slave).getFirst().defects()).containsExactly("slave-ahead");
     assertThat(damages(master, slave).getFirst().intactIn()).containsExactly(slave.root.toString());
   }
 
