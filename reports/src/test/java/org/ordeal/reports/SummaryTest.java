@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.summary.Summary;
+import org.ordeal.reports.summary.SummaryAnswer;
 import org.ordeal.reports.summary.SummaryRow;
 import org.ordeal.reports.summary.SummaryRow.RowStatus;
 import org.ordeal.reports.summary.SummaryRun;
@@ -79,6 +81,22 @@ class SummaryTest {
                 .map(suite::getAttribute)
                 .map(Integer::valueOf))
         .containsExactly(failures, errors, skipped);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PASS, 0", "FAIL, 2"})
+  void shouldFailAnAnswerInJunitOnlyWithTheSummary(RowStatus row, int failures) throws Exception {
+    Element suite =
+        xml(
+            sample(store, "x", row)
+                .withAnswers(List.of(new SummaryAnswer("Do they hold?", RowStatus.FAIL, "No.")))
+                .withSettings(Map.of("dledger", List.of("flushDiskType=SYNC_FLUSH"))));
+
+    assertThat(suite.getElementsByTagName("failure").getLength()).isEqualTo(failures);
+    assertThat(suite.getAttribute("failures")).isEqualTo(String.valueOf(failures));
+    for (String file : List.of("junit.xml", "index.html", "summary.md")) {
+      assertThat(store.resolve(file)).content().contains("Do they hold?", "flushDiskType=SYNC");
+    }
   }
 
   @Test

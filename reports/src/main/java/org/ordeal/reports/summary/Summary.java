@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.summary.SummarySection.SectionStyle;
 
 /**
  * The answer of a command that judges many runs. Immutable.
@@ -18,6 +20,7 @@ import org.ordeal.history.Verdict;
  * @param subject what was tested, in a line
  * @param verdict is lowered to that of the worst row; a summary without rows never passes
  * @param headline the answer in a sentence
+ * @param answers the questions that the reader came with; may be empty
  * @param rows one for each rule or event, in the order in which they were asked for
  * @param runs the runs behind the figures, each once
  * @param sections further text; empty sections are dropped
@@ -26,17 +29,49 @@ public record Summary(
     String subject,
     Verdict verdict,
     String headline,
+    List<SummaryAnswer> answers,
     List<SummaryRow> rows,
     List<SummaryRun> runs,
     List<SummarySection> sections) {
 
   public Summary {
+    answers = List.copyOf(answers);
     rows = List.copyOf(rows);
     runs = List.copyOf(runs);
     sections = sections.stream().filter(section -> !section.lines().isEmpty()).toList();
     verdict =
         verdict.and(
             rows.stream().map(SummaryRow::verdict).reduce(Verdict::and).orElse(Verdict.UNKNOWN));
+  }
+
+  /** Creates a summary without answers. */
+  public Summary(
+      String subject,
+      Verdict verdict,
+      String headline,
+      List<SummaryRow> rows,
+      List<SummaryRun> runs,
+      List<SummarySection> sections) {
+    this(subject, verdict, headline, List.of(), rows, runs, sections);
+  }
+
+  public Summary withAnswers(List<SummaryAnswer> others) {
+    return new Summary(subject, verdict, headline, others, rows, runs, sections);
+  }
+
+  /**
+   * Returns the same summary with the settings that decide durability.
+   *
+   * @param settings lines of the form {@code key=value}, by cluster
+   */
+  public Summary withSettings(Map<String, List<String>> settings) {
+    List<String> lines =
+        settings.entrySet().stream()
+            .map(cluster -> cluster.getKey() + ": " + String.join(", ", cluster.getValue()))
+            .toList();
+    List<SummarySection> all = new ArrayList<>(sections);
+    all.add(new SummarySection("Settings", SectionStyle.SETTINGS, lines));
+    return new Summary(subject, verdict, headline, answers, rows, runs, all);
   }
 
   /** Returns the summary of a command that has no result yet. */
@@ -46,7 +81,7 @@ public record Summary(
 
   /** Returns the same results of a command that has not come to its end. They never pass. */
   public Summary unfinished(String why) {
-    return new Summary(subject, verdict.and(Verdict.UNKNOWN), why, rows, runs, sections);
+    return new Summary(subject, verdict.and(Verdict.UNKNOWN), why, answers, rows, runs, sections);
   }
 
   /** Returns the sentences of "How it was tested", for the page and the terminal's last lines. */
@@ -72,6 +107,7 @@ public record Summary(
     return switch (runtime) {
       case "process" -> "as processes, not in containers";
       case "container" -> "in containers, started by Testcontainers";
+      case "simulation" -> "simulated, in one JVM with a virtual clock";
       default -> "in the runtime " + runtime;
     };
   }

@@ -18,6 +18,10 @@ public record SummarySection(
   public enum SectionStyle {
     /** Sentences that a page shows beside the verdict. */
     ADVICE,
+    /** The settings that decide durability, a line for each cluster; on the first screen. */
+    SETTINGS,
+    /** Limits of the answer. The first screen has their beginning, and links to the whole list. */
+    NOT_TESTED,
     LIST,
     /** A list of which a terminal shows only the beginning. */
     LONG_LIST,

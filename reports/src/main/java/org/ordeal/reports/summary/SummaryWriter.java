@@ -110,7 +110,7 @@ public final class SummaryWriter {
     }
     lines.add("");
     for (SummarySection section : summary.sections()) {
-      if (section.style() == SectionStyle.LONG_LIST) {
+      if (section.style() == SectionStyle.LONG_LIST || section.style() == SectionStyle.NOT_TESTED) {
         String all = String.join("; ", section.lines());
         lines.add(
             section.title()
@@ -123,6 +123,7 @@ public final class SummaryWriter {
       }
     }
     lines.addAll(summary.howTested());
+    summary.answers().forEach(answer -> lines.add(answer.question() + " " + answer.text()));
     return lines;
   }
 

@@ -1,14 +1,29 @@
 <?xml version="1.0" encoding="UTF-8"?>
-{% set failures = summary.rows | where("status=FAIL") | length %}
+{# An answer fails only with the summary: a build may pass with a failure that it has inherited. #}
+{% set failed = summary.verdict == "FAIL" ? (summary.answers | where("status=FAIL") | length) : 0 %}
+{% set failures = failed + (summary.rows | where("status=FAIL") | length) %}
 {% set errors = summary.rows | where("status=UNKNOWN") | length %}
 {# Build servers show skipped tests as green, so a summary that does not pass needs an error. #}
 {% set extra = (summary.verdict != "PASS" and failures + errors == 0) ? 1 : 0 %}
-<testsuite name="ordeal" tests="{{ (summary.rows | length) + extra }}" failures="{{ failures }}" errors="{{ errors + extra }}" skipped="{{ summary.rows | where("status=NOT_RUN") | length }}">
+<testsuite name="ordeal" tests="{{ (summary.rows | length) + (summary.answers | length) + extra }}" failures="{{ failures }}" errors="{{ errors + extra }}" skipped="{{ summary.rows | where("status=NOT_RUN") | length }}">
+  <properties>
+{% for section in summary.sections | where("style=SETTINGS") %}{% for line in section.lines %}
+    <property name="settings.{{ loop.index + 1 }}" value="{{ line }}"/>
+{% endfor %}{% endfor %}
+  </properties>
+{% for answer in summary.answers %}
+  <testcase classname="ordeal.summary" name="{{ answer.question }}">
+{% if failed > 0 and answer.status == "FAIL" %}
+    <failure message="{{ answer.text }}"/>
+{% endif %}
+    <system-out>{{ answer.text }}</system-out>
+  </testcase>
+{% endfor %}
 {% if extra == 1 %}
   <testcase classname="ordeal.summary" name="verdict"><error message="{{ summary.headline }}"/></testcase>
 {% endif %}
 {% for row in summary.worstFirst %}
-  <testcase classname="ordeal.summary" name="{{ row.name }}{% if row.scope is not empty %} ({{ row.scope }}){% endif %}">
+  <testcase classname="ordeal.{{ row.scope is empty ? "summary" : (row.scope | replace({".": "_"})) }}" name="{{ row.name }}">
 {% if row.status == "FAIL" %}
     <failure message="{{ row.text }}"/>
 {% elseif row.status == "UNKNOWN" %}
