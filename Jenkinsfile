@@ -15,6 +15,12 @@ pipeline {
     string(name: 'POLICY', defaultValue: 'harness/policies/release.yaml', description: 'what a release must have shown')
   }
 
+  // In a job's first build only 'params' has the defaults; the shell's environment does not.
+  environment {
+    SYSTEM = "${params.SYSTEM}"
+    POLICY = "${params.POLICY}"
+  }
+
   stages {
     stage('Build and test') {
       agent { label 'ordeal' }
@@ -45,10 +51,10 @@ pipeline {
           stage('Shard') {
             steps {
               // Workspaces are kept: what an earlier build measured here is no evidence of this one.
-              sh 'rm -rf "store/shard-$SHARD"'
+              sh 'rm -rf "ordeal-store/shard-$SHARD"'
               sh './ordeal doctor'
-              sh './ordeal gate --run --keep-going --system "$SYSTEM" --policy "$POLICY" --shard "$SHARD/4" --store "store/shard-$SHARD"'
-              stash name: "shard-${SHARD}", includes: "store/shard-${SHARD}/**", excludes: '**/nodes/*/store/**', allowEmpty: true
+              sh './ordeal gate --run --keep-going --system "$SYSTEM" --policy "$POLICY" --shard "$SHARD/4" --store "ordeal-store/shard-$SHARD"'
+              stash name: "shard-${SHARD}", includes: "ordeal-store/shard-${SHARD}/**", excludes: '**/nodes/*/store/**', allowEmpty: true
             }
           }
         }
@@ -58,18 +64,18 @@ pipeline {
     stage('Gate') {
       agent { label 'ordeal' }
       steps {
-        sh 'rm -rf store'
+        sh 'rm -rf ordeal-store'
         unstash 'shard-1'
         unstash 'shard-2'
         unstash 'shard-3'
         unstash 'shard-4'
         // Not every fault is a trial: --run makes what the shards have left.
-        sh './ordeal gate --run --system "$SYSTEM" --policy "$POLICY"'
+        sh './ordeal gate --run --system "$SYSTEM" --policy "$POLICY" --store ordeal-store'
       }
       post {
         always {
-          archiveArtifacts artifacts: 'store/**', excludes: '**/nodes/*/store/**', allowEmptyArchive: true
-          junit testResults: 'store/junit.xml'
+          archiveArtifacts artifacts: 'ordeal-store/**', excludes: '**/nodes/*/store/**', allowEmptyArchive: true
+          junit testResults: 'ordeal-store/junit.xml'
         }
       }
     }

@@ -18,9 +18,9 @@ inputs:
     default: ""
   store:
     description: The directory of results. Those that are there already are not made again.
-    default: store
+    default: ordeal-store
   archive:
-    description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source.
+    description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source, with the JDK 25 that GitHub's runners have.
     default: ""
   archive-sha256:
     description: SHA-256 of the archive, from the release's SHA256SUMS. Required with 'archive'.
@@ -31,8 +31,7 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
-      with: { distribution: temurin, java-version: "25" }
+    # No setup-java: it would replace the job's JDK and settings.xml. The launcher finds the runner's JDK 25.
     - shell: bash
       env:
         SYSTEM: ${{ inputs.system }}

@@ -54,14 +54,14 @@ jobs:
           system: ${{ inputs.system || 'reference' }}
           policy: harness/policies/release.yaml
           shard: ${{ matrix.shard }}/4
-          store: store/shard-${{ matrix.shard }}
+          store: ordeal-store/shard-${{ matrix.shard }}
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: always()
         with:
           name: shard-${{ matrix.shard }}
           path: |
-            store/shard-${{ matrix.shard }}
-            !store/**/nodes/*/store/**
+            ordeal-store/shard-${{ matrix.shard }}
+            !ordeal-store/**/nodes/*/store/**
 
   scenarios:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -165,7 +165,7 @@ jobs:
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4
-        with: { path: store, pattern: "shard-*" }
+        with: { path: ordeal-store, pattern: "shard-*" }
       - uses: ./
         with:
           system: ${{ inputs.system || 'reference' }}

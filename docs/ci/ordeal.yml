@@ -28,5 +28,5 @@ jobs:
         with:
           name: ordeal
           path: |
-            store
-            !store/**/nodes/*/store/**
+            ordeal-store
+            !ordeal-store/**/nodes/*/store/**
