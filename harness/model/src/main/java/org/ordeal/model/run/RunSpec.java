@@ -210,11 +210,19 @@ public record RunSpec(
       @JsonInclude(NON_EMPTY) Map<String, NodeFile> files,
       @JsonInclude(NON_DEFAULT) boolean defaults) {
 
+    /** The name of the runtime that runs the whole cluster in one JVM, under virtual time. */
+    public static final String SIMULATION = "simulation";
+
     public Servers {
       properties = Map.copyOf(properties);
       Map<String, NodeFile> shown = new TreeMap<>(Objects.requireNonNullElse(files, Map.of()));
       shown.replaceAll((_, file) -> file.with(Secrets.hidden(file.properties())));
       files = Collections.unmodifiableMap(shown);
+    }
+
+    /** Returns whether the run is simulated, so that its times say nothing about speed. */
+    public boolean simulated() {
+      return runtime.equals(SIMULATION);
     }
 
     public Servers withFiles(Map<String, NodeFile> other, boolean untuned) {
