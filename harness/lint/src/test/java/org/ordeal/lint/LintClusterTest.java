@@ -233,7 +233,8 @@ class LintClusterTest {
                 + " one broker is killed; may lose the last seconds when one machine loses power or"
                 + " all machines lose power at once. From 5.2.0 on, a leader that was killed may"
                 + " serve wrong messages."
-                + " The files show 1 of the 3 brokers; the others are assumed.");
+                + " The files show 1 of the 3 brokers; the others are assumed."
+                + " flushDiskType has no effect in DLedger mode: with SYNC_FLUSH too, a power loss of all members loses acknowledged messages.");
   }
 
   /** A cluster keeps what each of its groups keeps, in whichever order the files are named. */

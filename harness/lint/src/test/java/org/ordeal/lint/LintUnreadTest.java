@@ -32,10 +32,11 @@ class LintUnreadTest extends ComposeFolder {
   @Test
   void shouldSayNothingOfFilesThatItReadsInFull() throws IOException {
     write("compose.yaml", COMPOSE.replace("./conf", "${PWD}/conf").replace("#b", "# ${OLD}"));
-    write("other.yaml", "{{- if .Values.redis }}\nkind: Service\n");
     write("pods.yaml", PODS.formatted("1"));
-
     assertThat(report().unread()).isEmpty();
+
+    write("other.yaml", "{{- if .Values.redis }}\nkind: Service\n");
+    assertThat(report().unread()).singleElement().asString().contains("no server", "other.yaml");
   }
 
   @ParameterizedTest
@@ -43,7 +44,7 @@ class LintUnreadTest extends ComposeFolder {
   void shouldNameAFileWithKeysOfABrokerWhateverItsEnding(String name) throws IOException {
     write("compose.yaml", COMPOSE);
     write(name, "color=red\n# brokerId=1\n");
-    assertThat(report().unread()).isEmpty();
+    assertThat(report().unread()).singleElement().asString().contains(name, "no server");
 
     write(name, "brokerName=a\nbrokerId=1\n");
     assertThat(report().unread()).singleElement().asString().contains(name, "left out");

@@ -57,7 +57,7 @@ public final class LintCommand extends Subcommand {
     for (LintReport report : reports) {
       List<String> named =
           reports.size() == 1 ? files.stream().map(Path::toString).toList() : report.sources();
-      var issues = Stream.concat(report.defects().stream(), report.issues().stream()).toList();
+      var issues = Stream.concat(report.issues().stream(), report.defects().stream()).toList();
       for (LintIssue issue : issues) {
         out.println(json ? Documents.tree(issue).toString() : issue.text());
       }

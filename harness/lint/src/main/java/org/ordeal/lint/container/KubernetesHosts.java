@@ -63,7 +63,7 @@ public record KubernetesHosts(
             .toList();
     if (found.isEmpty()) {
       // rocketmq.example.com is no pod, and mq.internal no Service.
-      return labels.size() > 1 && !qualified && setsOf(labels.getFirst()).isEmpty()
+      return labels.size() > 1 && !qualified && !isKnownPod(labels.getFirst())
           ? Optional.empty()
           : Optional.of(
               "the Service %s is in the namespace %s, not in %s"
@@ -94,6 +94,10 @@ public record KubernetesHosts(
 
   private List<KubeService> named(String service) {
     return services.stream().filter(one -> one.name.equals(service)).toList();
+  }
+
+  private boolean isKnownPod(String pod) {
+    return !setsOf(pod).isEmpty();
   }
 
   private List<PodSet> setsOf(String pod) {

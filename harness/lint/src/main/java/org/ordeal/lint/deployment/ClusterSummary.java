@@ -33,6 +33,10 @@ public final class ClusterSummary {
           "That holds only on persistent volumes: here a broker loses all its messages when its container is replaced.");
     }
     messages.addAll(cluster.assumptions());
+    if (cluster.master().ignoresFlushMode()) {
+      messages.add(
+          "flushDiskType has no effect in DLedger mode: with SYNC_FLUSH too, a power loss of all members loses acknowledged messages.");
+    }
     return String.join(" ", messages);
   }
 

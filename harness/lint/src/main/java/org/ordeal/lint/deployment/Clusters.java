@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,7 +37,9 @@ public final class Clusters {
   public static List<ClusterFiles> read(List<Path> paths, Release release) {
     ConfigurationFiles reader = new ConfigurationFiles(release.keys());
     List<ClusterFiles> clusters = new ArrayList<>();
-    for (List<PropertyLines> written : sort(reader.read(paths), paths)) {
+    List<List<PropertyLines>> sorted = sort(reader.read(paths), paths);
+    Optional<String> unused = reader.unused(sorted);
+    for (List<PropertyLines> written : sorted) {
       List<String> named = Assumptions.imageVersions(written).toList();
       Release own =
           release.version().isEmpty() && named.size() == 1
@@ -44,7 +47,9 @@ public final class Clusters {
               : release;
       List<PropertyLines> files =
           written.stream().map(own::trimmed).map(reader::withAccess).toList();
-      clusters.add(new ClusterFiles(files, reader.unread(files), reader.hasProxy(files), own));
+      List<String> unread = new ArrayList<>(reader.unread(files));
+      unused.ifPresent(unread::add);
+      clusters.add(new ClusterFiles(files, unread, reader.hasProxy(files), own));
     }
     return clusters;
   }

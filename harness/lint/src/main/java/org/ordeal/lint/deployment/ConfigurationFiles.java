@@ -7,16 +7,18 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.PropertyValues;
@@ -44,6 +46,8 @@ final class ConfigurationFiles {
   /** Number of keys from which {@link #KNOWN_ONE_IN} also applies to a file named alone. */
   private static final int LONG_FILE = 10;
 
+  private static final int MAX_NAMED = 12;
+
   private static final Path STANDARD_INPUT = Path.of("-");
 
   private static final Pattern MANIFEST = Pattern.compile("(?m)^(apiVersion: |services:\\s*$)");
@@ -64,6 +68,9 @@ final class ConfigurationFiles {
   private final KnownKeys keys;
   private final Manifests manifests = new Manifests();
   private final List<String> leftOut = new ArrayList<>();
+
+  /** The files of the given folders from which nothing was taken, and of which nothing was said. */
+  private final Set<Path> unused = new TreeSet<>();
 
   ConfigurationFiles(KnownKeys keys) {
     this.keys = keys;
@@ -151,13 +158,16 @@ final class ConfigurationFiles {
     List<PropertyLines> found = new ArrayList<>();
     FolderListing listing = FolderListing.of(folder, FolderListing::isOpen);
     leftOut.addAll(listing.unread());
+    unused.addAll(listing.files());
+    unused.addAll(listing.others());
     for (Path candidate : listing.files()) {
-      boolean plain = candidate.toString().matches(".*\\.(conf|properties)");
+      boolean plain = candidate.toString().matches(FolderListing.PLAIN);
       boolean other = !plain && candidate.toString().matches(FolderListing.KNOWN);
       List<PropertyLines> files = plain ? file(candidate) : other ? ifAny(candidate) : List.of();
       boolean read = found.addAll(files.stream().filter(this::ofRocketmq).toList());
       if (!read && !other && !given.contains(candidate) && FolderListing.hasBrokerKeys(candidate)) {
         leftOut.add(candidate + " has keys of a broker, and is left out: name it if it is in use.");
+        unused.remove(candidate);
       }
     }
     return found;
@@ -168,7 +178,7 @@ final class ConfigurationFiles {
     String text = "";
     Manifest manifest;
     try {
-      text = text(path);
+      text = text(path, bytes(path));
       if (path.toString().matches(".*\\.sh(\\.\\w+)?")) {
         return List.of(); // It was read for its JVM flags.
       }
@@ -190,8 +200,28 @@ final class ConfigurationFiles {
       leftOut.add(
           "%s cannot be read, and is left out: if it is a template, give the rendered file."
               .formatted(path));
+      unused.remove(path);
     }
     return List.of();
+  }
+
+  /** Returns a sentence on the files of the given folders that are in none of the clusters. */
+  Optional<String> unused(List<List<PropertyLines>> clusters) {
+    Set<Path> left = new TreeSet<>(unused);
+    clusters.stream()
+        .flatMap(List::stream)
+        .forEach(file -> left.remove(Path.of(file.name().replaceFirst("#[^/]*$", ""))));
+    manifests.used().forEach(name -> left.remove(Path.of(name)));
+    String named =
+        left.stream()
+            .sorted(Comparator.comparing(path -> !path.toString().matches(FolderListing.PLAIN)))
+            .limit(MAX_NAMED)
+            .map(Path::toString)
+            .collect(joining(", "));
+    String more = left.size() > MAX_NAMED ? " and %d more".formatted(left.size() - MAX_NAMED) : "";
+    return left.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Left out, since no server seems to read them: %s%s.".formatted(named, more));
   }
 
   /** Returns a sentence for each thing that could not be read of the files of one cluster. */
@@ -251,20 +281,23 @@ final class ConfigurationFiles {
   }
 
   private long known(PropertyLines file) {
-    return file.entries().stream().filter(entry -> keys.knows(file.kind(), entry.key())).count();
+    return file.entries().stream()
+        .filter(entry -> keys.knows(file.kind(), OddCharacters.removeFrom(entry.key())))
+        .count();
   }
 
   private List<PropertyLines> file(Path path) {
     String name = path.toString();
     try {
-      String text = text(path);
+      byte[] bytes = bytes(path);
+      String text = text(path, bytes);
       if (name.endsWith(".json") || (isPipe(path) && text.matches("(?s)\\s*\\{\\s*\".*"))) {
         return List.of(proxy(name, text, 1));
       }
       if (name.endsWith(".yaml") || name.endsWith(".yml") || MANIFEST.matcher(text).find()) {
         return configMaps(new Manifest(name, text, keys));
       }
-      PropertyLines file = PropertyLines.parse(name, text);
+      PropertyLines file = PropertyLines.read(name, bytes, 1);
       manifests.addFile(path, file);
       return List.of(file);
     } catch (IOException e) {
@@ -274,16 +307,13 @@ final class ConfigurationFiles {
     }
   }
 
-  /** Reads UTF-8, and anything else as RocketMQ does: comments in GBK do no harm. */
-  private String text(Path path) throws IOException {
-    byte[] bytes =
-        path.equals(STANDARD_INPUT) ? System.in.readAllBytes() : Files.readAllBytes(path);
-    String text;
-    try {
-      text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException otherEncoding) {
-      text = new String(bytes, StandardCharsets.ISO_8859_1);
-    }
+  private static byte[] bytes(Path path) throws IOException {
+    return path.equals(STANDARD_INPUT) ? System.in.readAllBytes() : Files.readAllBytes(path);
+  }
+
+  /** Decodes a manifest, a script or JSON. Bytes that are no UTF-8 do no harm in a comment. */
+  private String text(Path path, byte[] bytes) {
+    String text = new String(bytes, StandardCharsets.UTF_8);
     if (text.isBlank() && isPipe(path)) {
       throw new UsageException("Cannot lint %s: nothing came from it.".formatted(path));
     }
@@ -291,18 +321,28 @@ final class ConfigurationFiles {
       throw new UsageException(
           "Cannot lint %s: it is binary or UTF-16, so it is no property file.".formatted(path));
     }
-    noteAccess(text.replaceAll("(?m)(^|\\s)#.*", ""));
+    if (noteAccess(text.replaceAll("(?m)(^|\\s)#.*", ""))) {
+      unused.remove(path);
+    }
     return text;
   }
 
-  /** Notes the settings of TLS and of ACL 1.0 in a file of any kind, without its comments. */
-  private void noteAccess(String text) {
-    TLS.matcher(text).results().forEach(found -> noteTls(found.group(1), found.group(2)));
+  /**
+   * Notes the settings of TLS and of ACL 1.0 in a file of any kind, without its comments.
+   *
+   * @return whether it has any
+   */
+  private boolean noteAccess(String text) {
+    List<MatchResult> tls = TLS.matcher(text).results().toList();
+    tls.forEach(found -> noteTls(found.group(1), found.group(2)));
     if (WHITELIST.matcher(text).find()) {
       access.put(AccessSettings.WHITELIST, "brokers");
     } else if (text.contains("accounts:") && text.contains("accessKey:")) {
       access.putIfAbsent(AccessSettings.WHITELIST, "");
+    } else {
+      return !tls.isEmpty();
     }
+    return true;
   }
 
   /** All nodes of a run share one value: the strictest. */
@@ -373,7 +413,8 @@ final class ConfigurationFiles {
       return Optional.of(
               entry.text().stripLeading().startsWith("{")
                   ? proxy(name, entry.text(), entry.line())
-                  : PropertyLines.parse(name, entry.text(), entry.line()))
+                  : PropertyLines.read(
+                      name, entry.text().getBytes(StandardCharsets.UTF_8), entry.line()))
           .filter(file -> ofRocketmq(file) && !file.entries().isEmpty());
     } catch (UsageException | IllegalArgumentException unreadable) {
       if (!entry.isWritten() && entry.key().matches("(?i).*(broker|namesrv|controller|proxy).*")) {

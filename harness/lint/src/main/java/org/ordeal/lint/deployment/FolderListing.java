@@ -19,20 +19,24 @@ import org.ordeal.model.failure.UsageException;
  * The files below a folder that may be a configuration. Immutable.
  *
  * @param files sorted by path
+ * @param others the files that cannot be a configuration, and links to folders or to nothing
  * @param closed the folders that the user may not read, such as the data of containers
  */
-public record FolderListing(List<Path> files, List<Path> closed) {
+public record FolderListing(List<Path> files, List<Path> others, List<Path> closed) {
 
   /** Suffixes that templates append to the name of their file. */
   static final String TEMPLATE = "\\.(j2|erb|tpl|tmpl|template)";
 
+  static final String PLAIN = ".*\\.(conf|properties)";
+
   static final String KNOWN = ".*\\.(conf|properties|json|ya?ml|sh)(" + TEMPLATE + ")?";
   private static final Pattern BROKER_KEY =
       Pattern.compile(
-          "(?m)^ *(broker(Name|Id|Role|ClusterName|IP1)|flushDiskType|(dLeger|storePath)\\w+) *[=:]");
+          "(?m)^[^!-~\\n]*+(broker(Name|Id|Role|ClusterName|IP1)|flushDiskType|(dLeger|storePath)\\w+) *[=:]");
 
   public FolderListing {
     files = files.stream().sorted().toList();
+    others = List.copyOf(others);
     closed = closed.stream().sorted().toList();
   }
 
@@ -49,22 +53,26 @@ public record FolderListing(List<Path> files, List<Path> closed) {
       throw new UsageException("Cannot read %s: %s.".formatted(folder, e.getMessage()), e);
     }
     List<Path> files = new ArrayList<>();
+    List<Path> others = new ArrayList<>();
     List<Path> closed = new ArrayList<>();
     for (Path entry : entries) {
       if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         if (Files.isRegularFile(entry)
             && (entry.toString().matches(KNOWN) || hasBrokerKeys(entry))) {
           files.add(entry);
+        } else {
+          others.add(entry);
         }
       } else if (readable.test(entry)) {
         FolderListing below = of(entry, readable);
         files.addAll(below.files);
+        others.addAll(below.others);
         closed.addAll(below.closed);
       } else {
         closed.add(entry);
       }
     }
-    return new FolderListing(files, closed);
+    return new FolderListing(files, others, closed);
   }
 
   static boolean hasBrokerKeys(Path file) {

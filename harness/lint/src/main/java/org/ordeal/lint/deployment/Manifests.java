@@ -52,6 +52,16 @@ final class Manifests {
     return manifests.stream().flatMap(manifest -> manifest.readers.stream());
   }
 
+  /** Returns the names of the manifests that declare a container, a Service or a file. */
+  Stream<String> used() {
+    return manifests.stream()
+        .filter(
+            one ->
+                Stream.of(one.containers, one.readers, one.embedded, one.objects.services)
+                    .anyMatch(all -> !all.isEmpty()))
+        .map(Manifest::name);
+  }
+
   /** Returns the manifests that may belong to the cluster of some files. */
   Stream<Manifest> of(List<PropertyLines> files) {
     List<String> own =

@@ -53,6 +53,13 @@ public record Master(
     return KnownDefects.named(defectId).orElseThrow().affects(system, configuration);
   }
 
+  /** Returns whether SYNC_FLUSH would change nothing, as in Apache's DLedger mode. */
+  boolean ignoresFlushMode() {
+    Configuration synced =
+        new Configuration(configuration.topology(), Flush.SYNC, configuration.properties());
+    return KnownDefects.named("dledger-unsynced").orElseThrow().affects(system, synced);
+  }
+
   /** Returns whether a fault costs no acknowledged message. */
   boolean keeps(FaultImpact impact) {
     return guarantees(impact) && KnownDefects.losing(system, configuration, impact).isEmpty();

@@ -98,6 +98,8 @@ record NodeFiles(Release release, List<PropertyLines> files) {
             .map(PropertyLines.Property::key)
             .filter(
                 key -> !read.containsKey(key) && !key.equals(Configuration.EMBEDDED_CONTROLLERS))
+            .map(OddCharacters::removeFrom)
+            .filter(key -> key.matches("\\w.*"))
             .distinct()
             .toList();
     return new NodeFile(name, group, KnownKeys.spelling("", read), identity, ignored);

@@ -1,8 +1,10 @@
 package org.ordeal.lint.deployment;
 
+import com.google.common.base.CharMatcher;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +52,10 @@ public record PropertyLines(
   /** Keys of a broker that people copy into the files of other processes. */
   private static final Pattern STRAY = Pattern.compile("brokerIP[12]|storePath.*|namesrvAddr");
 
-  /** An odd number of backslashes at the end of a line. */
-  private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)\\\\(\\\\{2})*+\\z");
+  /** The only blanks that {@link Properties} skips. */
+  private static final CharMatcher BLANK = CharMatcher.anyOf(" \t\f");
+
+  private static final CharMatcher BACKSLASH = CharMatcher.is('\\');
 
   private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+(\\.\\d+)?");
 
@@ -77,9 +81,19 @@ public record PropertyLines(
   }
 
   /**
-   * Reads text that stands in another file.
+   * Reads the bytes of a file as RocketMQ does, which is as Latin-1.
    *
-   * @param start line of that file on which the text begins
+   * @param start line on which the bytes begin, if they stand in another file; else 1
+   * @throws IllegalArgumentException if {@link Properties} refuses a line
+   */
+  public static PropertyLines read(String name, byte[] bytes, int start) {
+    return parse(name, new String(bytes, StandardCharsets.ISO_8859_1), start);
+  }
+
+  /**
+   * Reads text that is decoded already.
+   *
+   * @param start line of the file on which the text begins
    */
   public static PropertyLines parse(String name, String text, int start) {
     List<Property> entries = new ArrayList<>();
@@ -87,8 +101,8 @@ public record PropertyLines(
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       int first = i;
-      String line = lines.get(i).stripLeading();
-      if (line.isEmpty()) {
+      String line = BLANK.trimLeadingFrom(lines.get(i));
+      if (line.isEmpty() || line.equals("\\")) {
         continue;
       }
       if (line.charAt(0) == '#' || line.charAt(0) == '!') {
@@ -96,13 +110,17 @@ public record PropertyLines(
         continue;
       }
       StringBuilder logical = new StringBuilder(line);
-      while (CONTINUED.matcher(logical).find() && i + 1 < lines.size()) {
-        logical.setLength(logical.length() - 1);
-        logical.append(lines.get(++i).stripLeading());
+      while (isContinued(lines.get(i)) && i + 1 < lines.size()) {
+        logical.append('\n').append(lines.get(++i));
       }
       entry(name, first + start, logical.toString()).ifPresent(entries::add);
     }
     return new PropertyLines(name, kind(entries), entries, comments, List.of());
+  }
+
+  /** Returns whether a line ends with an odd number of backslashes. */
+  private static boolean isContinued(String line) {
+    return (line.length() - BACKSLASH.trimTrailingFrom(line).length()) % 2 == 1;
   }
 
   /** Leaves separators and escapes of one logical line to {@link Properties} itself. */
@@ -161,7 +179,7 @@ public record PropertyLines(
 
   /** Returns the value of a key without blanks around it; empty where the key is absent. */
   public String text(String key) {
-    return value(key, "").strip();
+    return value(key, "").trim();
   }
 
   /** Returns the name of a broker's replication group; empty where the file has none. */
@@ -200,16 +218,24 @@ public record PropertyLines(
   Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
     for (Property entry : entries) {
-      String value = entry.value().strip();
-      boolean blanks = !value.equals(entry.value());
-      if (blanks
-          && (NUMBER.matcher(value).matches() || entry.key().matches("brokerRole|flushDiskType"))) {
+      String meant = OddCharacters.removeFrom(entry.value());
+      boolean blanks = !meant.equals(entry.value());
+      if (OddCharacters.occurIn(entry.key())) {
+        continue; // No release has such a key.
+      }
+      if (blanks && (NUMBER.matcher(meant).matches() || isChoice(entry.key()))) {
         properties.remove(entry.key());
       } else {
-        properties.put(entry.key(), blanks && value.equalsIgnoreCase("true") ? "false" : value);
+        properties.put(
+            entry.key(), blanks && meant.equalsIgnoreCase("true") ? "false" : entry.value().trim());
       }
     }
     return properties;
+  }
+
+  /** Returns whether a key takes the name of a constant, and ignores any other text. */
+  public static boolean isChoice(String key) {
+    return key.equals("brokerRole") || key.equals("flushDiskType");
   }
 
   /** Returns a number as RocketMQ reads it: the default where the value does not parse. */
@@ -227,7 +253,7 @@ public record PropertyLines(
    * strayed into a controller's file does not make it a broker's.
    */
   private static ServerKind kind(List<Property> entries) {
-    List<String> keys = entries.stream().map(Property::key).toList();
+    List<String> keys = entries.stream().map(Property::key).map(OddCharacters::removeFrom).toList();
     boolean ofServer = keys.stream().anyMatch(SERVER.asMatchPredicate());
     if (keys.stream()
         .filter(key -> !ofServer || !STRAY.matcher(key).matches())

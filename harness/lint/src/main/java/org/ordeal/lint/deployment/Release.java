@@ -48,20 +48,19 @@ public record Release(KnownKeys keys, String version) {
     return key != null
             && key.type() == KnownKeys.Type.TEXT
             && !keys.isBefore(version.isEmpty() ? key.since() : version, TRIMS_SINCE)
-        ? new Property(entry.file(), entry.line(), entry.key(), entry.value().strip())
+        ? new Property(entry.file(), entry.line(), entry.key(), entry.value().trim())
         : entry;
   }
 
-  /** Returns a file without misspelt keys, and without blanks or comments behind its values. */
+  /** Returns a file without misspelt keys, odd blanks, and comments behind its values. */
   public PropertyLines corrected(PropertyLines file) {
     List<Property> meant = new ArrayList<>();
     for (Property line : file.entries()) {
-      boolean known = keys.knows(file.kind(), line.key()) && heeds(file, line);
-      String key =
-          known ? line.key() : keys.nearest(file.kind(), line.key(), version).orElse(line.key());
-      meant.add(
-          new Property(
-              line.file(), line.line(), key, line.value().replaceFirst("\\s(#|//).*", "").strip()));
+      String typed = OddCharacters.removeFrom(line.key());
+      boolean known = keys.knows(file.kind(), typed) && heeds(file, line);
+      String key = known ? typed : keys.nearest(file.kind(), typed, version).orElse(typed);
+      String value = OddCharacters.removeFrom(line.value()).replaceFirst("\\s(#|//).*", "").trim();
+      meant.add(new Property(line.file(), line.line(), key, value));
     }
     return with(file, meant);
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.lint.container.PropertyValues;
+import org.ordeal.lint.deployment.OddCharacters;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Property;
 import org.ordeal.lint.deployment.Release;
@@ -61,7 +62,7 @@ record DurabilityRules(Release release) implements Rule {
   }
 
   private static boolean isNoneOf(String names, String value) {
-    return !PropertyValues.isPlaceholder(value) && !value.strip().matches(names);
+    return !PropertyValues.isPlaceholder(value) && !OddCharacters.removeFrom(value).matches(names);
   }
 
   private void flushMode(PropertyLines file, Configuration configuration, Reporter report) {

@@ -4,9 +4,11 @@ import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.ordeal.lint.container.PropertyValues;
+import org.ordeal.lint.deployment.OddCharacters;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Property;
 import org.ordeal.lint.rules.LintIssue.Severity;
@@ -23,7 +25,11 @@ record ValueRules(KnownKeys keys, String version) implements Rule {
       Set.of("namesrvAddr", "controllerAddr", "dLegerPeers", "controllerDLegerPeers");
 
   private static final Pattern COMMENT = Pattern.compile("^#|\\s(#|//)");
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  /** A letter of UTF-8 or GBK, read as Latin-1. */
+  private static final Pattern RAW_BYTES = Pattern.compile("[\\x80-\\xff]{2}");
+
+  private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf"; // as RocketMQ reads it
 
   /** Paths that RocketMQ derives from storePathRootDir, whatever a file sets them to. */
   private static final Map<String, String> DERIVED =
@@ -53,6 +59,9 @@ record ValueRules(KnownKeys keys, String version) implements Rule {
     KnownKeys.Key known = keys.key(file.kind(), entry.key());
     if (entry.line() == 0 && AccessSettings.isExternal(entry.key())) {
       return;
+    } else if (OddCharacters.occurIn(entry.key())) {
+      oddKey(entry, report);
+      return;
     } else if (known == null) {
       unknown(file, entry, report);
       return;
@@ -78,7 +87,10 @@ record ValueRules(KnownKeys keys, String version) implements Rule {
           "Put the comment on a line of its own.");
       return;
     }
-    if (!value.equals(value.strip())) {
+    if (OddCharacters.occurIn(value) && oddValue(file, entry, type, report)) {
+      return;
+    }
+    if (!value.equals(value.trim())) {
       report.add(
           type == KnownKeys.Type.TEXT ? Severity.WARNING : Severity.ERROR,
           entry,
@@ -158,17 +170,63 @@ record ValueRules(KnownKeys keys, String version) implements Rule {
     }
   }
 
-  private void unknown(PropertyLines file, Property entry, Reporter report) {
+  private static void oddKey(Property entry, Reporter report) {
+    String key = OddCharacters.removeFrom(entry.key());
+    boolean saysNothing = key.isEmpty() ? !entry.value().matches("\\w.*") : key.matches("[#!].*");
+    // In "BLANK key=value", the odd blank is the key, and the rest is its value.
+    String meant = key.isEmpty() ? entry.value().split("\\W", 2)[0] : key;
+    Property at = new Property(entry.file(), entry.line(), saysNothing ? "line" : meant, "");
+    String odd = OddCharacters.first(entry.key()).orElseThrow();
     if (entry.key().startsWith(BYTE_ORDER_MARK)) {
-      String key = entry.key().substring(1);
-      if (!key.isEmpty() && !key.startsWith("#")) {
+      if (!saysNothing) {
         report.error(
-            new Property(entry.file(), entry.line(), key, entry.value()),
+            at,
             "has a byte-order mark before it, so RocketMQ does not know the key.",
             "Save the file as UTF-8 without the mark.");
       }
-      return;
+    } else if (saysNothing) {
+      report.note(
+          at,
+          "begins with %s, so RocketMQ takes it for an unknown key.".formatted(odd),
+          "Remove that.");
+    } else {
+      report.error(
+          at,
+          "has %s in or beside its key, so RocketMQ does not know the key and ignores the line."
+              .formatted(odd),
+          "Type the line again in ASCII.");
     }
+  }
+
+  /** Returns whether the value was reported. Text may have letters that are written as escapes. */
+  private static boolean oddValue(
+      PropertyLines file, Property entry, KnownKeys.Type type, Reporter report) {
+    boolean text = type == KnownKeys.Type.TEXT && !PropertyLines.isChoice(entry.key());
+    Optional<String> odd =
+        text ? OddCharacters.firstBlank(entry.value()) : OddCharacters.first(entry.value());
+    if (odd.isPresent()) {
+      String effect =
+          text
+              ? "which is part of the value for RocketMQ"
+              : "so RocketMQ silently uses "
+                  + (type == KnownKeys.Type.BOOLEAN ? "false" : "its default");
+      report.error(
+          entry,
+          "has %s in its value, %s.".formatted(odd.get(), effect),
+          "Type the line again in ASCII.");
+      return true;
+    }
+    if (file.kind() != ServerKind.PROXY && RAW_BYTES.matcher(entry.value()).find()) {
+      report.warning(
+          entry,
+          "has letters outside of ASCII. RocketMQ reads the file as Latin-1, and gets other letters than you see.",
+          "Write each as \\uXXXX, or use ASCII.");
+      return true;
+    }
+    return false;
+  }
+
+  private void unknown(PropertyLines file, Property entry, Reporter report) {
     String derived = DERIVED.get(entry.key());
     if (derived != null && file.kind() == ServerKind.BROKER) {
       String place = file.value("storePathRootDir", "~/store").strip() + "/" + derived;
