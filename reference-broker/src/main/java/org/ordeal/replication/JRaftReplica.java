@@ -43,6 +43,7 @@ import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.ConsumeQueue.Unit;
 import org.ordeal.store.Disk;
 import org.ordeal.store.LogPeer;
+import org.ordeal.store.StoreFormat;
 import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +80,7 @@ final class JRaftReplica implements Replica {
     var alone = config.members().size() == 1;
     this.calls = alone ? null : new PeerCalls();
     try {
+      StoreFormat.upgrade(disk, config.directory(), config.commitLogDirectory());
       var identity = alone ? null : Identity.open(disk, config);
       var peers = calls == null ? List.<LogPeer>of() : PeerCopies.of(config, calls);
       this.store =

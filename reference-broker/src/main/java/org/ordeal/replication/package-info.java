@@ -31,6 +31,7 @@
  * <pre>
  *   storePathRootDir/
  *     lock                        held while a broker runs
+ *     format                      version of the files ({@link org.ordeal.store.StoreFormat})
  *     vote, vote-copy             term and vote, forced before anybody is told ({@code VoteFile})
  *     identity                    incarnation ids of this member and the others ({@code Identity})
  *     state/state-N               newest checkpoint: tables, and where each queue ends, as of log index N
@@ -40,7 +41,7 @@
  *     installing                  only while a leader's snapshot is being taken over
  *     given-up/                   ends of the log that the group has forgotten ({@code AbandonedEntries})
  *   storePathCommitLog/           the log ({@link org.ordeal.store})
- *     lock                        as above
+ *     lock, format                as above
  *     incarnation                 a copy of the identity
  *     lost-ID/                    a log whose beginning could not be repaired
  *     export/ install/            hard links to segments for a member that lags, and what was copied from a leader
