@@ -19,11 +19,14 @@ public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String mes
   public static boolean spoiled(List<InconclusiveReason> reasons) {
     List<Kind> kinds = reasons.stream().map(InconclusiveReason::kind).toList();
 
+    if (kinds.contains(Kind.DAMAGED_EVIDENCE)) {
+      return false; // The run may have failed, and a repetition must not hide that.
+    }
     boolean spoiled = !kinds.isEmpty();
     for (Kind kind : kinds) {
       spoiled &=
           switch (kind) {
-            case NOT_SERVING, NO_FAIL_OVER, NOT_HEALED, NOTHING_AT_STAKE -> false;
+            case NOT_SERVING, NO_FAIL_OVER, NOT_HEALED, NOTHING_AT_STAKE, DAMAGED_EVIDENCE, UNTESTED -> false;
             case UNDECIDED_CHECK -> kinds.contains(Kind.INCOMPLETE_HISTORY);
             case FAULT_WITHOUT_EVIDENCE,
                 MISTIMED_FAULT,
@@ -76,6 +79,10 @@ public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String mes
     INCOMPLETE_READ,
     /** The history lacks operations that the clients had counted. */
     INCOMPLETE_HISTORY,
+    /** A file of the run was cut, changed or deleted after the run had written it. */
+    DAMAGED_EVIDENCE,
+    /** A guarantee was asked for, and this run or machine could not test it. */
+    UNTESTED,
     /** The fault disk cannot imitate what a real disk does here. */
     NOT_IMITATED,
     /** The harness or its machine failed. */

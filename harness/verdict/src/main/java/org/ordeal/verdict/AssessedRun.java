@@ -1,5 +1,8 @@
 package org.ordeal.verdict;
 
+import static org.ordeal.history.InconclusiveReason.Kind.DAMAGED_EVIDENCE;
+import org.ordeal.model.store.Seal.PlannedStage;
+import java.util.function.Function;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
@@ -75,8 +78,12 @@ final class AssessedRun {
   private final Assessment assessment;
   private final List<FaultProof> proven;
 
-  AssessedRun(
-      ExposureCheck exposure, History history, List<CheckResult> found, List<CheckResult> program) {
+  /**
+   * Assesses a run.
+   *
+   * @param damage gives the gaps that damaged files leave, from the assessment without these gaps
+   */
+  AssessedRun(ExposureCheck exposure, History history, List<CheckResult> found, List<CheckResult> program, Function<Assessment, List<Gap>> damage) {
     this.exposure = exposure;
     this.history = history;
     info = exposure.info();
@@ -93,7 +100,8 @@ final class AssessedRun {
             evidence.nodes(),
             FaultTimeline.of(history));
     causes = new Causes(history, recognizer, seen.accounts.violations());
-    assessment = assess();
+    Assessment ofFiles = assess();
+    assessment = ofFiles.withFirst(damage.apply(ofFiles));
     // Some systems acknowledge early in every run, which says nothing about a fault.
     var harmful =
         assessment.failures().stream()
@@ -169,6 +177,13 @@ final class AssessedRun {
             .allMatch(one -> one.evidence().holdsForAll(explained));
   }
 
+  /** Returns the planned stages. */
+  List<PlannedStage> stages() {
+    return RunStage.planned(info, evidence.faults()).stream()
+        .map(stage -> new PlannedStage(stage.label(), stage.isIn(history)))
+        .toList();
+  }
+
   Results whole() {
     return describe(assessment, RoundSpan.whole(evidence), proven);
   }
@@ -241,6 +256,7 @@ final class AssessedRun {
     } else if (part.verdict() == Verdict.FAIL) {
       sentences.add(facts(VIOLATED));
       sentences.addAll(seen.unrouted.values());
+      part.gaps().stream().filter(gap -> gap.kind() == DAMAGED_EVIDENCE).forEach(gap -> sentences.add(gap.message()));
     }
     if (info.spec().cluster().proxies() > 0) {
       sentences.add("The load used Apache's gRPC client, through Apache's proxy.");

@@ -26,6 +26,11 @@ public record Assessment(List<Failure> failures, List<Gap> gaps) {
         Stream.concat(gaps.stream(), unreal.stream()).distinct().toList());
   }
 
+  /** Returns the same assessment with further gaps, which explain the others. */
+  Assessment withFirst(List<Gap> causes) {
+    return new Assessment(failures, Stream.concat(causes.stream(), gaps.stream()).toList());
+  }
+
   /** Returns fail if there is a violation, else unknown if there is a gap, else pass. */
   public Verdict verdict() {
     return Verdict.of(!failures.isEmpty(), !gaps.isEmpty());

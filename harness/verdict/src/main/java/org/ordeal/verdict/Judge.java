@@ -1,5 +1,8 @@
 package org.ordeal.verdict;
 
+import org.ordeal.model.store.RunFormat;
+import org.ordeal.checks.Gap;
+import org.ordeal.model.store.Seal;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
 
@@ -43,25 +46,44 @@ import org.ordeal.verdict.program.WireHistory;
  * again. Writes nothing. Immutable.
  *
  * @param run has the durability logs and the files of a program; null for a history without a
- *     directory
+  *     directory
+ * @param integrity null where the caller vouches for the files
  */
 public record Judge(
     RunInfo info,
     RunEvidence evidence,
     HistorySource source,
     WorkloadChecks checks,
-    @Nullable RunDirectory run) {
+    @Nullable RunDirectory run,
+    @Nullable RunIntegrity integrity) {
+
+  /** Creates a judge that takes its inputs as they are. */
+  public Judge(RunInfo info, RunEvidence evidence, HistorySource source, WorkloadChecks checks, @Nullable RunDirectory run) {
+    this(info, evidence, source, checks, run, null);
+  }
 
   /**
-   * Returns the judge of a run, with the checks on the class path.
+   * Returns the judge of a stored run, with the checks on the class path. Verifies the seal: a run
+   * whose files were cut or changed does not pass, and has a reason {@code DAMAGED_EVIDENCE}.
    *
    * @throws UsageException where a document of the run is corrupt
    */
   public static Judge of(RunDirectory run) {
-    return of(run, HistoryChecks.byName(), HistorySource.of(run.history()));
+    return of(run, HistorySource.of(run.history()));
   }
 
-  /** Returns a judge with these checks, by name, and a history that may be decoded already. */
+  /** Returns the judge of a stored run whose history is not in its usual file. */
+  public static Judge of(RunDirectory run, HistorySource history) {
+    Judge plain = of(run, HistoryChecks.byName(), history);
+    return new Judge(plain.info, plain.evidence, history, plain.checks, run, RunIntegrity.of(run));
+  }
+
+  /**
+   * Returns the judge of a run that the caller has just written, and has yet to seal.
+   *
+   * @param known the checks, by name
+   * @param history may be decoded already
+   */
   public static Judge of(RunDirectory run, Map<String, HistoryCheck> known, HistorySource history) {
     RunInfo info = run.info();
     WorkloadChecks checks = new WorkloadChecks(info.criteria().checks(), known);
@@ -80,6 +102,14 @@ public record Judge(
    */
   public Results judge(CheckBudget budget) {
     return assess(budget, AssessedRun::whole);
+  }
+
+  /** The results of a run, and how far it came. */
+  public record Judgement(Results results, List<Seal.PlannedStage> stages) {}
+
+  /** Returns the results as {@link #judge} does, with the stages that a seal needs. */
+  public Judgement judgeStages(CheckBudget budget) {
+    return assess(budget, all -> new Judgement(all.whole(), all.stages()));
   }
 
   /** Returns the results of the run and then those of each round, from one pass. */
@@ -128,7 +158,7 @@ public record Judge(
           evidence.with(new InconclusiveReason(HARNESS, "The history cannot be read: " + why));
       History none = History.of(Collections.emptyIterator());
       return view.apply(
-          new AssessedRun(ExposureCheck.of(info, known, none, null), none, List.of(), List.of()));
+          new AssessedRun(ExposureCheck.of(info, known, none, null), none, List.of(), List.of(), found -> damage(found, none)));
     }
   }
 
@@ -152,6 +182,20 @@ public record Judge(
     var ofProgram =
         IntStream.range(0, info.spec().load().program() == null ? 0 : rounds.size())
             .mapToObj(i -> ProgramCheck.of(program, i, history, rounds.get(i).faults()));
-    return new AssessedRun(exposure, history, found, ofProgram.toList());
+    return new AssessedRun(exposure, history, found, ofProgram.toList(), assessed -> damage(assessed, history));
+  }
+
+  /** Returns the gaps of the files, or else of a stage that a run which would pass has left out. */
+  private List<Gap> damage(Assessment found, History history) {
+    List<Gap> ofFiles = integrity == null ? List.of() : integrity.gaps(found, evidence, history);
+    boolean hasAllStages = run != null && RunFormat.needsSeal(run.path());
+    if (!ofFiles.isEmpty() || !hasAllStages || found.verdict() != Verdict.PASS) {
+      return ofFiles;
+    }
+    return RunStage.planned(info, evidence.faults()).stream()
+        .filter(stage -> !stage.isIn(history))
+        .map(stage -> "The run did not complete its stage %s.".formatted(stage.label()))
+        .map(why -> new Gap(INCOMPLETE_READ, why))
+        .toList();
   }
 }

@@ -1,5 +1,8 @@
 package org.ordeal.cli.files;
 
+import org.ordeal.runner.run.KilledRun;
+import org.ordeal.history.typed.History;
+import java.util.Optional;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -200,16 +203,7 @@ public final class CheckCommand extends Subcommand {
     }
     Verdict worst = Verdict.PASS;
     for (RunDirectory run : runs) {
-      if (!Files.isRegularFile(run.history())) {
-        throw new UsageException(
-            "The run %s has no history.jsonl: %s."
-                .formatted(
-                    run.path(),
-                    Files.exists(run.results())
-                        ? "it is an excerpt, which cannot be judged again ('ordeal show' shows its results)"
-                        : "it ended before anything was recorded"));
-      }
-      Results judgement = Judge.of(run).judgeOrRefuse(CheckBudget.ofTime(budget));
+      Results judgement = judge(run).judgeOrRefuse(CheckBudget.ofTime(budget));
       List<CheckResult> results = new ArrayList<>(new TreeMap<>(judgement.checks()).values());
       if (json) {
         results.add(verdict(judgement));
@@ -230,6 +224,24 @@ public final class CheckCommand extends Subcommand {
       worst = worst.and(judgement.verdict());
     }
     return worst;
+  }
+
+  private Judge judge(RunDirectory run) throws IOException {
+    Optional<History> recorded = KilledRun.history(run);
+    if (recorded.isPresent()) {
+      err().printf("%s has not come to its end: judging the %,d events in the files of its clients.%n", run.path(), recorded.get().positions().count());
+      return Judge.of(run, recorded.get());
+    }
+    if (!Files.isRegularFile(run.history())) {
+      throw new UsageException(
+          "The run %s has no history.jsonl: %s."
+              .formatted(
+                  run.path(),
+                  Files.exists(run.results())
+                      ? "it is an excerpt, which cannot be judged again ('ordeal show' shows its results)"
+                      : "it ended before anything was recorded"));
+    }
+    return Judge.of(run);
   }
 
   /** Returns the verdict of a run beside its checks: these may all pass, and prove nothing. */

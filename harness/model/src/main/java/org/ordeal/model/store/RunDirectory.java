@@ -1,5 +1,7 @@
 package org.ordeal.model.store;
 
+import org.ordeal.history.Verdict;
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -29,6 +31,9 @@ public record RunDirectory(Path path) {
   /** Free bytes that a run needs for its history and the brokers' stores. */
   static final long MIN_ROOM = 256L << 20;
 
+  /** The files and folders that the seal of a run covers. */
+  private static final List<String> SEALED = List.of(RunFormat.FILE, "run.json", SpecFile.NAME, "schedule.json", "executed.json", "history.jsonl", "latency.hlog", "evidence.json", "stores.json", "durable", "program", "results.json");
+
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS", Locale.ROOT);
 
@@ -49,7 +54,8 @@ public record RunDirectory(Path path) {
                 .formatted(store, room >> 20, MIN_ROOM >> 20));
       }
       directory = fresh(parent);
-      Files.createDirectory(directory.resolve("nodes"));
+      RunFormat.write(directory);
+Files.createDirectory(directory.resolve("nodes"));
     } catch (IOException unwritable) {
       throw new EnvironmentException(
           "The store %s cannot be written: %s. Give another --store."
@@ -158,9 +164,10 @@ public record RunDirectory(Path path) {
   /**
    * Reads {@code run.json}.
    *
-   * @throws UsageException if it is missing or corrupt
+   * @throws UsageException if it is missing or corrupt, or the run is of a later release
    */
   public RunInfo info() {
+    RunFormat.requireKnown(path);
     return Documents.read(file("run.json"), RunInfo.class);
   }
 
@@ -222,5 +229,11 @@ public record RunDirectory(Path path) {
         .brokers()
         .forEach(one -> logs.put(one.host(), durabilityLog(one.host())));
     return logs;
+  }
+
+
+  /** Writes the {@link Seal}. After that, only reports may be written and nodes' files pruned. */
+  public Seal seal(Verdict verdict, List<Seal.PlannedStage> stages) throws IOException {
+    return Seal.write(path, verdict, stages, SEALED);
   }
 }

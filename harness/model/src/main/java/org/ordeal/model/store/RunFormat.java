@@ -1,21 +1,59 @@
 package org.ordeal.model.store;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ordeal.model.failure.UsageException;
 
-/** Versions of the directory of a try. */
+/**
+ * Versions of the directory of a try. From format 3 on, {@code format.json} has the number.
+ *
+ * <p>Formats 1 and 2 have neither that file nor a {@link Seal}.
+ */
 public final class RunFormat {
 
-  /** The format that this release writes. It is the first with a number and a {@link Seal}. */
+  /** The format that this release writes. */
   public static final int CURRENT = 3;
+
+  /** The first file of a try. */
+  public static final String FILE = "format.json";
+
+  record FormatFile(int format) {}
 
   private RunFormat() {}
 
+  static void write(Path directory) throws IOException {
+    Documents.write(directory.resolve(FILE), new FormatFile(CURRENT));
+  }
+
+  /** Returns whether a try is of a format in which each try that has ended has a seal. */
+  public static boolean needsSeal(Path directory) {
+    return !Files.notExists(directory.resolve(FILE));
+  }
+
   /**
-   * Refuses a file of a later release.
-   *
-   * @throws UsageException if the format is newer than {@link #CURRENT}
+   * Returns whether a run is known to have restarted its brokers after the final read, if its plan
+   * allowed that. Builds before format 1 did not; their evidence has no {@code lastLogs}.
    */
+  public static boolean hasClosingRestart(Path directory) {
+    Path evidence = directory.resolve("evidence.json");
+    return needsSeal(directory)
+        || (Files.exists(evidence)
+            && Documents.read(evidence, JsonNode.class).path("nodes").has("lastLogs"));
+  }
+
+  /**
+   * Refuses the directory of a later release.
+   *
+   * @throws UsageException if the format is newer than {@link #CURRENT}, or its file is corrupt
+   */
+  public static void requireKnown(Path directory) {
+    if (needsSeal(directory)) {
+      requireKnown(directory, Documents.read(directory.resolve(FILE), FormatFile.class).format());
+    }
+  }
+
   static void requireKnown(Path file, int format) {
     if (format > CURRENT) {
       throw new UsageException(

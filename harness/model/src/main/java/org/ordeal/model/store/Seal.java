@@ -27,12 +27,12 @@ import org.ordeal.model.failure.UsageException;
  * @param files the checksum of each file in {@code covered}, by its relative path
  */
 public record Seal(
-    Verdict verdict, List<Stage> stages, List<String> covered, Map<String, Checksum> files) {
+    Verdict verdict, List<PlannedStage> stages, List<String> covered, Map<String, Checksum> files) {
 
   public static final String NAME = "seal.json";
 
   /** A planned step of a try, such as {@code final-read}. */
-  public record Stage(String name, boolean completed) {}
+  public record PlannedStage(String name, boolean completed) {}
 
   /** The file, whose digest protects the seal itself. */
   record SealFile(int format, String digest, Seal seal) {}
@@ -41,7 +41,7 @@ public record Seal(
     stages = List.copyOf(stages);
     covered = List.copyOf(covered);
     files = Map.copyOf(files);
-    if (verdict == Verdict.PASS && !stages.stream().allMatch(Stage::completed)) {
+    if (verdict == Verdict.PASS && !stages.stream().allMatch(PlannedStage::completed)) {
       throw new IllegalArgumentException("a pass must have completed its stages: " + stages);
     }
   }
@@ -54,7 +54,7 @@ public record Seal(
    * @throws IllegalArgumentException if a pass has a stage that was not completed
    */
   public static Seal write(
-      Path directory, Verdict verdict, List<Stage> stages, List<String> covered)
+      Path directory, Verdict verdict, List<PlannedStage> stages, List<String> covered)
       throws IOException {
     Seal seal = new Seal(verdict, stages, covered, Checksum.ofAll(directory, covered));
     Documents.write(directory.resolve(NAME), new SealFile(RunFormat.CURRENT, seal.digest(), seal));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.store.Seal.Stage;
+import org.ordeal.model.store.Seal.PlannedStage;
 
 class SealTest {
 
@@ -28,7 +28,7 @@ class SealTest {
   void sealAFailedTry() throws IOException {
     Files.writeString(directory.resolve("history.jsonl"), "one\ntwo\n");
     Files.writeString(Files.createDirectory(directory.resolve("durable")).resolve("n0"), "times");
-    seal = Seal.write(directory, Verdict.FAIL, List.of(new Stage("load", true)), COVERED);
+    seal = Seal.write(directory, Verdict.FAIL, List.of(new PlannedStage("load", true)), COVERED);
   }
 
   private String reason() {
@@ -98,7 +98,7 @@ class SealTest {
 
   @Test
   void shouldSealNoPassThatSkippedAStage() {
-    List<Stage> stages = List.of(new Stage("final-read", false));
+    List<PlannedStage> stages = List.of(new PlannedStage("final-read", false));
 
     assertThatThrownBy(() -> Seal.write(directory, Verdict.PASS, stages, COVERED))
         .isInstanceOf(IllegalArgumentException.class);

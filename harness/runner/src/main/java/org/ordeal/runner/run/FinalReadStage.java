@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.verdict.RunStage;
 import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
@@ -190,11 +191,7 @@ record FinalReadStage(
         missing.isEmpty() ? List.of() : checks.judge(history, CheckBudget.standard()).values();
     boolean lacks = results.stream().anyMatch(WorkloadChecks::missesMessages);
     boolean inLogs = searchFiles(missing);
-    // The closing restart would test nothing of a user's program, which has ended.
-    boolean closes =
-        inspects
-            && plan.instances().isEmpty()
-            && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage);
+    boolean closes = inspects && RunStage.planned(run.info(), facts.faults()).contains(RunStage.CLOSING_RESTART);
     // If no log has them, the closing restart suffices to show that they stay missing.
     if (lacks && (inLogs || !closes || !canSearchFiles())) {
       closes &= repeatAfterRestart(recovery, timeout);

@@ -272,7 +272,7 @@ public final class Run {
       throws IOException, InterruptedException {
     try (cluster;
         NemesisJournal journal =
-            new NemesisJournal(run.file("nodes/nemesis.jsonl"), cluster::nanos);
+            new NemesisJournal(run.file(KilledRun.JOURNAL), cluster::nanos);
         Fleet fleet = context.fleets().apply(cluster)) {
       cluster.setRecoveryTimeout(plan.request().faults().recovery());
       RunEvents events = new RunEvents(clock);

@@ -306,7 +306,7 @@ final class RunFacts {
     }
   }
 
-  private List<FaultRecord> faults() {
+  List<FaultRecord> faults() {
     return nemesis == null
         ? List.of()
         : nemesis.records().stream().limit(faultsOfThisCluster).toList();

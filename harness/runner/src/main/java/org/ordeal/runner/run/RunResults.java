@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.verdict.Judge.Judgement;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
 
 import java.io.IOException;
@@ -24,8 +25,8 @@ import org.ordeal.reports.ReportWriter;
 import org.ordeal.verdict.Judge;
 
 /**
- * The end of a run or an audit: stores history and evidence, asks the {@link Judge}, and writes
- * results and reports.
+  * The end of a run or an audit, in two steps: it stores history and evidence; then it asks the
+ * {@link Judge}, and writes results, reports and the seal.
  *
  * @param checks every check there is, by name
  * @param reports each is written on its own: one that fails does not stop the next
@@ -58,8 +59,19 @@ public record RunResults(
    */
   public RunOutcome conclude(HistoryFile history, RunEvidence seen) {
     progress.phase("check");
-    HistorySource decoded = store(history, seen);
-    Results results = judge(decoded);
+    store(history, seen);
+    return judgeAndSeal();
+  }
+
+  /**
+   * Judges what {@link #store} has left in the directory, and writes results, reports and seal.
+   *
+   * @throws EnvironmentException where the directory cannot be written
+   */
+  public RunOutcome judgeAndSeal() {
+    HistorySource decoded = decode();
+    Judgement judgement = judge(decoded);
+    Results results = judgement.results();
     write(results);
     progress.phase("report");
     for (ReportStep report : reports) {
@@ -69,16 +81,24 @@ public record RunResults(
         progress.log("A report could not be written: %s".formatted(failed));
       }
     }
+    seal(judgement);
     return new RunOutcome(run, results, ExitCode.of(results.verdict()));
   }
 
   /** Stores what is known of a run that the machine could not execute. */
   void abandon(HistoryFile history, RunEvidence seen, ExitCode code) {
-    write(judge(store(history, seen)).withExitCode(code.number()));
+    store(history, seen);
+    Judgement judgement = judge(decode());
+    write(judgement.results().withExitCode(code.number()));
+    seal(judgement);
   }
 
-  /** Writes history and evidence, and decodes the history once for the judge and the reports. */
-  private HistorySource store(HistoryFile history, RunEvidence seen) {
+  /**
+   * Writes history and evidence.
+   *
+   * @throws EnvironmentException where the directory cannot be written
+   */
+  public void store(HistoryFile history, RunEvidence seen) {
     RunEvidence evidence;
     try {
       evidence = history.write(run, run.info().reachedSteadyState()).addTo(seen);
@@ -91,6 +111,10 @@ public record RunResults(
     } catch (IOException unwritable) {
       throw unwritable("evidence", unwritable, "");
     }
+    }
+
+  /** Decodes the history once for the judge and the reports. */
+  private HistorySource decode() {
     HistorySource file = HistorySource.of(run.history());
     try {
       return History.of(file);
@@ -99,8 +123,16 @@ public record RunResults(
     }
   }
 
-  private Results judge(HistorySource history) {
-    return Judge.of(run, checks, history).judge(CheckBudget.standard());
+  private Judgement judge(HistorySource history) {
+    return Judge.of(run, checks, history).judgeStages(CheckBudget.standard());
+  }
+
+  private void seal(Judgement judgement) {
+    try {
+      run.seal(judgement.results().verdict(), judgement.stages());
+    } catch (IOException unwritable) {
+      throw unwritable("seal", unwritable, "");
+    }
   }
 
   private void write(Results results) {
