@@ -89,6 +89,14 @@ public record FaultRecord(
   }
 
   /**
+   * Returns when Ordeal began to heal it; its nodes may take long to return after that. Returns
+   * {@link #lastNanos} where that was not recorded.
+   */
+  public long healingNanos() {
+    return seen(Fact.HEALING).stream().mapToLong(Evidence::timeNanos).min().orElse(lastNanos());
+  }
+
+  /**
    * One observation that a fault was, or was no longer, active.
    *
    * @param timeNanos nanoseconds since the start of the run
@@ -135,7 +143,9 @@ public record FaultRecord(
     /**
      * The harness's own machine refused what a broker's disk had taken, such as for want of room.
      */
-    HOST_REFUSED
+    HOST_REFUSED,
+    /** Ordeal began to heal the fault. The time before is its own choice, the time after is not. */
+    HEALING
   }
 
   /**

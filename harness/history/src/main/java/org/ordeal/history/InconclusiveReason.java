@@ -26,7 +26,13 @@ public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String mes
     for (Kind kind : kinds) {
       spoiled &=
           switch (kind) {
-            case NOT_SERVING, NO_FAIL_OVER, NOT_HEALED, NOTHING_AT_STAKE, DAMAGED_EVIDENCE, UNTESTED -> false;
+            case NOT_SERVING,
+                NO_FAIL_OVER,
+                NOT_HEALED,
+                NOTHING_AT_STAKE,
+                DAMAGED_EVIDENCE,
+                UNTESTED ->
+                false;
             case UNDECIDED_CHECK -> kinds.contains(Kind.INCOMPLETE_HISTORY);
             case FAULT_WITHOUT_EVIDENCE,
                 MISTIMED_FAULT,

@@ -1,10 +1,8 @@
 package org.ordeal.verdict;
 
-import static org.ordeal.history.InconclusiveReason.Kind.DAMAGED_EVIDENCE;
-import org.ordeal.model.store.Seal.PlannedStage;
-import java.util.function.Function;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static org.ordeal.history.InconclusiveReason.Kind.DAMAGED_EVIDENCE;
 import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.MISTIMED_FAULT;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.Gap;
@@ -44,6 +43,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Seal.PlannedStage;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
 import org.ordeal.verdict.findings.Recognizer;
@@ -83,7 +83,12 @@ final class AssessedRun {
    *
    * @param damage gives the gaps that damaged files leave, from the assessment without these gaps
    */
-  AssessedRun(ExposureCheck exposure, History history, List<CheckResult> found, List<CheckResult> program, Function<Assessment, List<Gap>> damage) {
+  AssessedRun(
+      ExposureCheck exposure,
+      History history,
+      List<CheckResult> found,
+      List<CheckResult> program,
+      Function<Assessment, List<Gap>> damage) {
     this.exposure = exposure;
     this.history = history;
     info = exposure.info();
@@ -188,6 +193,13 @@ final class AssessedRun {
     return describe(assessment, RoundSpan.whole(evidence), proven);
   }
 
+  /** Returns every anomaly that the checks have found; results store only the first of a kind. */
+  List<Anomaly> anomalies() {
+    return Stream.concat(seen.checks.values().stream(), program.stream())
+        .flatMap(check -> check.found().found().stream())
+        .toList();
+  }
+
   /** Returns the results of each round of a series; their faults are numbered from 0. */
   List<Results> rounds() {
     return rounds.stream()
@@ -256,7 +268,9 @@ final class AssessedRun {
     } else if (part.verdict() == Verdict.FAIL) {
       sentences.add(facts(VIOLATED));
       sentences.addAll(seen.unrouted.values());
-      part.gaps().stream().filter(gap -> gap.kind() == DAMAGED_EVIDENCE).forEach(gap -> sentences.add(gap.message()));
+      part.gaps().stream()
+          .filter(gap -> gap.kind() == DAMAGED_EVIDENCE)
+          .forEach(gap -> sentences.add(gap.message()));
     }
     if (info.spec().cluster().proxies() > 0) {
       sentences.add("The load used Apache's gRPC client, through Apache's proxy.");

@@ -1,8 +1,5 @@
 package org.ordeal.verdict;
 
-import org.ordeal.model.store.RunFormat;
-import org.ordeal.checks.Gap;
-import org.ordeal.model.store.Seal;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
 
@@ -18,10 +15,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.Gap;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.RoundReadCheck;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.InconclusiveReason;
@@ -33,6 +32,8 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.RunFormat;
+import org.ordeal.model.store.Seal;
 import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.verdict.guarantee.Waivers;
 import org.ordeal.verdict.program.ProgramCheck;
@@ -46,7 +47,7 @@ import org.ordeal.verdict.program.WireHistory;
  * again. Writes nothing. Immutable.
  *
  * @param run has the durability logs and the files of a program; null for a history without a
-  *     directory
+ *     directory
  * @param integrity null where the caller vouches for the files
  */
 public record Judge(
@@ -58,7 +59,12 @@ public record Judge(
     @Nullable RunIntegrity integrity) {
 
   /** Creates a judge that takes its inputs as they are. */
-  public Judge(RunInfo info, RunEvidence evidence, HistorySource source, WorkloadChecks checks, @Nullable RunDirectory run) {
+  public Judge(
+      RunInfo info,
+      RunEvidence evidence,
+      HistorySource source,
+      WorkloadChecks checks,
+      @Nullable RunDirectory run) {
     this(info, evidence, source, checks, run, null);
   }
 
@@ -118,6 +124,11 @@ public record Judge(
         budget, all -> Stream.concat(Stream.of(all.whole()), all.rounds().stream()).toList());
   }
 
+  /** Returns every anomaly of the run, waived or not; results store only the first of a kind. */
+  public List<Anomaly> anomalies(CheckBudget budget) {
+    return assess(budget, AssessedRun::anomalies);
+  }
+
   /** Returns the results of each round of a series; none for another run. */
   public List<Results> rounds(CheckBudget budget) {
     return evidence.rounds().isEmpty() ? List.of() : assess(budget, AssessedRun::rounds);
@@ -158,7 +169,12 @@ public record Judge(
           evidence.with(new InconclusiveReason(HARNESS, "The history cannot be read: " + why));
       History none = History.of(Collections.emptyIterator());
       return view.apply(
-          new AssessedRun(ExposureCheck.of(info, known, none, null), none, List.of(), List.of(), found -> damage(found, none)));
+          new AssessedRun(
+              ExposureCheck.of(info, known, none, null),
+              none,
+              List.of(),
+              List.of(),
+              found -> damage(found, none)));
     }
   }
 
@@ -182,7 +198,8 @@ public record Judge(
     var ofProgram =
         IntStream.range(0, info.spec().load().program() == null ? 0 : rounds.size())
             .mapToObj(i -> ProgramCheck.of(program, i, history, rounds.get(i).faults()));
-    return new AssessedRun(exposure, history, found, ofProgram.toList(), assessed -> damage(assessed, history));
+    return new AssessedRun(
+        exposure, history, found, ofProgram.toList(), assessed -> damage(assessed, history));
   }
 
   /** Returns the gaps of the files, or else of a stage that a run which would pass has left out. */

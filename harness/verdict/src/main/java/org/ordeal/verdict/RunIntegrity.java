@@ -67,7 +67,7 @@ public record RunIntegrity(RunDirectory run, SealState seal) {
       return Optional.empty();
     }
     boolean readsAgain = !evidence.queues().isEmpty() && RunFormat.hasClosingRestart(run.path());
-return RunStage.planned(run.info(), evidence.faults()).stream()
+    return RunStage.planned(run.info(), evidence.faults()).stream()
         .filter(stage -> !stage.isIn(history))
         .filter(stage -> stage != RunStage.CLOSING_RESTART || readsAgain)
         .findFirst()

@@ -1,8 +1,5 @@
 package org.ordeal.cli.files;
 
-import org.ordeal.runner.run.KilledRun;
-import org.ordeal.history.typed.History;
-import java.util.Optional;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -30,12 +28,14 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.IndependentHistory;
 import org.ordeal.history.text.Labeled;
+import org.ordeal.history.typed.History;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.Headline;
+import org.ordeal.runner.run.KilledRun;
 import org.ordeal.stores.StoreCheck;
 import org.ordeal.stores.StoreReport;
 import org.ordeal.verdict.Judge;
@@ -229,7 +229,10 @@ public final class CheckCommand extends Subcommand {
   private Judge judge(RunDirectory run) throws IOException {
     Optional<History> recorded = KilledRun.history(run);
     if (recorded.isPresent()) {
-      err().printf("%s has not come to its end: judging the %,d events in the files of its clients.%n", run.path(), recorded.get().positions().count());
+      err()
+          .printf(
+              "%s has not come to its end: judging the %,d events in the files of its clients.%n",
+              run.path(), recorded.get().positions().count());
       return Judge.of(run, recorded.get());
     }
     if (!Files.isRegularFile(run.history())) {

@@ -61,9 +61,24 @@ public record RunInfo(
             setup.changes,
             setup.upgrade,
             setup.disks,
-            carried),
+            carried,
+            setup.warmUp),
         criteria,
         audit);
+  }
+
+  /** Returns the same run after a warm-up. */
+  public RunInfo warmed(WarmUp warmUp) {
+    Setup after =
+        new Setup(
+            setup.brokerSettings,
+            setup.unknownProperties,
+            setup.changes,
+            setup.upgrade,
+            setup.disks,
+            setup.carriedPerSecond,
+            warmUp);
+    return new RunInfo(origin, spec, systemDigest, traits, after, criteria, audit);
   }
 
   /** Returns the same run with another specification and other criteria. */
@@ -201,6 +216,7 @@ public record RunInfo(
    * @param carriedPerSecond operations a second in the warm-up; null where they were not measured.
    *     They are a result only if the run {@linkplain RunInfo#reachedSteadyState reached a steady
    *     state}
+   * @param warmUp null if the load began on cold JVMs, or nothing was recorded of its warm-up
    */
   @JsonInclude(NON_NULL)
   public record Setup(
@@ -209,7 +225,19 @@ public record RunInfo(
       @JsonInclude(NON_EMPTY) List<String> changes,
       @Nullable Upgrade upgrade,
       @Nullable DiskTiming disks,
-      @Nullable Long carriedPerSecond) {
+      @Nullable Long carriedPerSecond,
+      @Nullable WarmUp warmUp) {
+
+    /** Makes the setup of a cluster that has had no warm-up. */
+    public Setup(
+        Map<String, String> brokerSettings,
+        List<String> unknownProperties,
+        List<String> changes,
+        @Nullable Upgrade upgrade,
+        @Nullable DiskTiming disks,
+        @Nullable Long carriedPerSecond) {
+      this(brokerSettings, unknownProperties, changes, upgrade, disks, carriedPerSecond, null);
+    }
 
     public Setup {
       changes = changes == null ? List.of() : List.copyOf(changes);
@@ -220,6 +248,14 @@ public record RunInfo(
       return new Setup(brokerSettings, List.of(), List.of(), null, null, null);
     }
   }
+
+  /**
+   * The closed load before the recorded one.
+   *
+   * @param perSecond operations a second in its last third; without a steady state, a warmer
+   *     cluster may carry more
+   */
+  public record WarmUp(long millis, long perSecond) {}
 
   /** Name and SHA-256 of the system that brokers are upgraded to. */
   public record Upgrade(String system, String digest) {}

@@ -1,7 +1,5 @@
 package org.ordeal.model.store;
 
-import org.ordeal.history.Verdict;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -11,12 +9,14 @@ import java.nio.file.StandardCopyOption;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
@@ -32,7 +32,20 @@ public record RunDirectory(Path path) {
   static final long MIN_ROOM = 256L << 20;
 
   /** The files and folders that the seal of a run covers. */
-  private static final List<String> SEALED = List.of(RunFormat.FILE, "run.json", SpecFile.NAME, "schedule.json", "executed.json", "history.jsonl", "latency.hlog", "evidence.json", "stores.json", "durable", "program", "results.json");
+  private static final List<String> SEALED =
+      List.of(
+          RunFormat.FILE,
+          "run.json",
+          SpecFile.NAME,
+          "schedule.json",
+          "executed.json",
+          "history.jsonl",
+          "latency.hlog",
+          "evidence.json",
+          "stores.json",
+          "durable",
+          "program",
+          "results.json");
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS", Locale.ROOT);
@@ -55,7 +68,7 @@ public record RunDirectory(Path path) {
       }
       directory = fresh(parent);
       RunFormat.write(directory);
-Files.createDirectory(directory.resolve("nodes"));
+      Files.createDirectory(directory.resolve("nodes"));
     } catch (IOException unwritable) {
       throw new EnvironmentException(
           "The store %s cannot be written: %s. Give another --store."
@@ -230,7 +243,6 @@ Files.createDirectory(directory.resolve("nodes"));
         .forEach(one -> logs.put(one.host(), durabilityLog(one.host())));
     return logs;
   }
-
 
   /** Writes the {@link Seal}. After that, only reports may be written and nodes' files pruned. */
   public Seal seal(Verdict verdict, List<Seal.PlannedStage> stages) throws IOException {

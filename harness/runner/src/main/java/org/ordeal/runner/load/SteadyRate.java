@@ -87,6 +87,18 @@ public final class SteadyRate {
     return samples.isEmpty() ? 0 : rateUntil(samples.lastEntry());
   }
 
+  /** Returns the time from the first sample to the last. */
+  public long nanos() {
+    return samples.isEmpty() ? 0 : samples.lastKey() - samples.firstKey();
+  }
+
+  /** Returns the operations a second in the last third of the samples; 0 before there are two. */
+  public double lastThirdPerSecond() {
+    return samples.isEmpty()
+        ? 0
+        : rate(samples.floorEntry(samples.lastKey() - nanos() / 3), samples.lastEntry());
+  }
+
   /** Returns the last sample that is a period older than another, or else the first. */
   private Map.Entry<Long, Long> periodBefore(Map.Entry<Long, Long> sample) {
     return samples.floorEntry(Math.max(samples.firstKey(), sample.getKey() - PERIOD_NANOS));

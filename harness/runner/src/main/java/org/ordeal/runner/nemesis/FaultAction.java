@@ -291,6 +291,14 @@ public final class FaultAction {
     List<Evidence> evidence = new ArrayList<>();
     if (present != null) {
       evidence.addAll(present.evidence());
+      if (healBegunNanos > 0 && present.tookEffect()) {
+        int earlier =
+            (int) evidence.stream().filter(one -> one.timeNanos() < healBegunNanos).count();
+        String nodes = String.join(" ", present.nodes());
+        evidence.add(
+            earlier,
+            new Evidence(healBegunNanos, nodes, "the healing begins", FaultRecord.Fact.HEALING));
+      }
     } else {
       evidence.add(
           new Evidence(

@@ -1,6 +1,5 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.verdict.RunStage;
 import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
@@ -40,6 +39,7 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Recovery.RecoveryResult;
 import org.ordeal.stores.StoreCheck;
 import org.ordeal.verdict.Judge;
+import org.ordeal.verdict.RunStage;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.findings.KnownDefects;
@@ -191,7 +191,8 @@ record FinalReadStage(
         missing.isEmpty() ? List.of() : checks.judge(history, CheckBudget.standard()).values();
     boolean lacks = results.stream().anyMatch(WorkloadChecks::missesMessages);
     boolean inLogs = searchFiles(missing);
-    boolean closes = inspects && RunStage.planned(run.info(), facts.faults()).contains(RunStage.CLOSING_RESTART);
+    boolean closes =
+        inspects && RunStage.planned(run.info(), facts.faults()).contains(RunStage.CLOSING_RESTART);
     // If no log has them, the closing restart suffices to show that they stay missing.
     if (lacks && (inLogs || !closes || !canSearchFiles())) {
       closes &= repeatAfterRestart(recovery, timeout);

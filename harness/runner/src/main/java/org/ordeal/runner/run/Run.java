@@ -271,8 +271,7 @@ public final class Run {
   private void onCluster(RunDirectory run, RunningCluster cluster)
       throws IOException, InterruptedException {
     try (cluster;
-        NemesisJournal journal =
-            new NemesisJournal(run.file(KilledRun.JOURNAL), cluster::nanos);
+        NemesisJournal journal = new NemesisJournal(run.file(KilledRun.JOURNAL), cluster::nanos);
         Fleet fleet = context.fleets().apply(cluster)) {
       cluster.setRecoveryTimeout(plan.request().faults().recovery());
       RunEvents events = new RunEvents(clock);

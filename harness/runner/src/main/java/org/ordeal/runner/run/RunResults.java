@@ -1,6 +1,5 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.verdict.Judge.Judgement;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
 
 import java.io.IOException;
@@ -23,9 +22,10 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ReportWriter;
 import org.ordeal.verdict.Judge;
+import org.ordeal.verdict.Judge.Judgement;
 
 /**
-  * The end of a run or an audit, in two steps: it stores history and evidence; then it asks the
+ * The end of a run or an audit, in two steps: it stores history and evidence; then it asks the
  * {@link Judge}, and writes results, reports and the seal.
  *
  * @param checks every check there is, by name
@@ -111,7 +111,7 @@ public record RunResults(
     } catch (IOException unwritable) {
       throw unwritable("evidence", unwritable, "");
     }
-    }
+  }
 
   /** Decodes the history once for the judge and the reports. */
   private HistorySource decode() {

@@ -1,8 +1,5 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.history.InconclusiveReason;
-import org.ordeal.model.store.SealState;
-import org.ordeal.model.store.Seal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
@@ -48,6 +46,8 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.Seal;
+import org.ordeal.model.store.SealState;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FakeFault.Conduct;
@@ -86,13 +86,19 @@ class RunTest {
 
   @Test
   void shouldSealItsStagesAndNotPassAgainOnceAnyEvidenceHasChanged() throws Exception {
-    RunDirectory run = run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC).directory();
+    RunDirectory run =
+        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC)
+            .directory();
 
     Seal seal = ((SealState.Intact) Seal.verify(run.path())).seal();
     assertThat(seal.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(seal.stages()).map(Seal.PlannedStage::name).containsExactly("load", "final-read", "closing-restart");
-    assertThat(seal.files()).containsKeys("run.json", "history.jsonl", "evidence.json", "results.json");
-    assertThat(Judge.of(run).judge(CheckBudget.standard()).inconclusive()).noneMatch(why -> why.kind() == InconclusiveReason.Kind.DAMAGED_EVIDENCE);
+    assertThat(seal.stages())
+        .map(Seal.PlannedStage::name)
+        .containsExactly("load", "final-read", "closing-restart");
+    assertThat(seal.files())
+        .containsKeys("run.json", "history.jsonl", "evidence.json", "results.json");
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).inconclusive())
+        .noneMatch(why -> why.kind() == InconclusiveReason.Kind.DAMAGED_EVIDENCE);
     for (String name : seal.files().keySet()) {
       String whole = Files.readString(run.file(name));
       Files.writeString(run.file(name), whole + "\n");
@@ -102,22 +108,26 @@ class RunTest {
       Files.writeString(run.file(name), whole);
     }
     Files.delete(run.file(Seal.NAME));
-    assertThat(Judge.of(run).judge(CheckBudget.standard()).reason()).startsWith("The run proves nothing: The run has no seal.json");
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).reason())
+        .startsWith("The run proves nothing: The run has no seal.json");
   }
 
   @Test
   void shouldBeJudgedFromTheFilesOfItsClientsIfItWasKilled() throws Exception {
-    RunOutcome whole = run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
+    RunOutcome whole =
+        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
     RunDirectory run = whole.directory();
     assertThat(KilledRun.history(run)).isEmpty();
     for (String name : List.of(Seal.NAME, "results.json", "evidence.json", "history.jsonl")) {
       Files.delete(run.file(name));
     }
 
-    Results results = Judge.of(run, KilledRun.history(run).orElseThrow()).judge(CheckBudget.standard());
+    Results results =
+        Judge.of(run, KilledRun.history(run).orElseThrow()).judge(CheckBudget.standard());
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(results.messages().acknowledged()).isEqualTo(whole.results().messages().acknowledged());
+    assertThat(results.messages().acknowledged())
+        .isEqualTo(whole.results().messages().acknowledged());
   }
 
   @Test
