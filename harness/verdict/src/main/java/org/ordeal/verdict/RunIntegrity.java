@@ -48,8 +48,9 @@ public record RunIntegrity(RunDirectory run, SealState seal) {
         .or(() -> vanishedFailure(found))
         .ifPresent(why -> gaps.add(new Gap(DAMAGED_EVIDENCE, why)));
     if (RunFormat.needsSeal(run.path())) {
-      String why = "The run has no %s: it was killed, is still going on, or the file was deleted.";
-      gaps.add(new Gap(INCOMPLETE_HISTORY, why.formatted(Seal.NAME)));
+      String why =
+          "The run has no seal.json: it was killed, is still going on, or the file was deleted.";
+      gaps.add(new Gap(INCOMPLETE_HISTORY, why));
     }
     return gaps;
   }
