@@ -34,6 +34,9 @@ public record NodeProgram(
     Map<String, String> files,
     @Nullable Path aotCache) {
 
+  /** The variable of a Java program's environment that names another JDK than Ordeal's. */
+  public static final String JAVA_HOME = "JAVA_HOME";
+
   public NodeProgram {
     classPath = List.copyOf(classPath);
     jvmFlags = List.copyOf(jvmFlags);
@@ -51,6 +54,11 @@ public record NodeProgram(
   public static NodeProgram foreign(
       List<String> command, Map<String, String> environment, Map<String, String> files) {
     return new NodeProgram("", List.of(), List.of(), command, environment, files, null);
+  }
+
+  /** Returns the JDK that a Java program runs on; empty for Ordeal's own. */
+  public Optional<Path> javaHome() {
+    return Optional.ofNullable(environment.get(JAVA_HOME)).map(Path::of);
   }
 
   /** Writes its files below a node's directory. */

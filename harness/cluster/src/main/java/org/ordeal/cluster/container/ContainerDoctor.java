@@ -7,7 +7,7 @@ import java.util.List;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.runtime.Doctor.Diagnosis;
 
-/** Checks what clusters and images need of a container engine. Changes nothing. */
+/** Checks what clusters and images need of a container engine. */
 public final class ContainerDoctor {
 
   private ContainerDoctor() {}
@@ -21,7 +21,10 @@ public final class ContainerDoctor {
     Diagnosis engine =
         Engine.missing()
             .map(message -> missing("container runtime", message))
-            .orElse(ok("container runtime", "The engine answers."));
+            .orElse(
+                ok(
+                    "container runtime",
+                    "A container has started, answered, and read a file through its bind mount."));
     return List.of(engine, tools, toxiproxy());
   }
 

@@ -1,10 +1,6 @@
 package org.ordeal.cluster.container;
 
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,11 +19,8 @@ record ContainerNetworks(ContainerAddresses addresses, Map<PlannedNode, String> 
    * @throws EnvironmentException where none of the blocks is free
    */
   static ContainerNetworks open(Engine engine, ClusterSpec spec, String run, Teardown teardown) {
-    List<String> local = localAddresses();
-    for (int block = 0; block < ContainerAddresses.BLOCKS; block++) {
-      if (ContainerAddresses.isTaken(block, local)) {
-        continue;
-      }
+    AddressPool pool = AddressPool.ofEnvironment();
+    for (Subnet block : pool.freeBlocks(engine)) {
       ContainerAddresses addresses = new ContainerAddresses(block, spec);
       Map<PlannedNode, String> ids = new LinkedHashMap<>();
       teardown.add(() -> ids.values().forEach(engine::removeNetwork));
@@ -44,22 +37,7 @@ record ContainerNetworks(ContainerAddresses addresses, Map<PlannedNode, String> 
       ids.values().forEach(engine::removeNetwork);
       ids.clear();
     }
-    throw new EnvironmentException(
-        "The container engine has no room for the networks of a cluster: every subnet of"
-            + " 172.28.0.0/16 that Ordeal uses is taken. 'ip address' shows by whom.");
-  }
-
-  /** An engine knows nothing of the bridges of another, or of those that a killed one has left. */
-  private static List<String> localAddresses() {
-    try {
-      return NetworkInterface.networkInterfaces()
-          .flatMap(NetworkInterface::inetAddresses)
-          .map(InetAddress::getHostAddress)
-          .toList();
-    } catch (SocketException e) {
-      throw new EnvironmentException(
-          "The addresses of this machine cannot be listed: %s.".formatted(e.getMessage()), e);
-    }
+    throw pool.exhausted();
   }
 
   /** Returns the name of a node's network, and of its container. */

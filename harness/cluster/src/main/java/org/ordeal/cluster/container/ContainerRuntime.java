@@ -1,14 +1,10 @@
 package org.ordeal.cluster.container;
 
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -19,6 +15,7 @@ import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.image.Images;
+import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.cluster.runtime.HostsFile;
 import org.ordeal.cluster.runtime.NodeClock;
@@ -65,7 +62,7 @@ public final class ContainerRuntime implements ClusterRuntime {
 
   /** Removes and reports the leftovers of killed runs in the engine, if there is an engine. */
   public static void sweep(Consumer<String> progress) {
-    if (Engine.missing().isEmpty()) {
+    if (Engine.unfit().isEmpty()) {
       Engine.connect().sweep().ifPresent(progress);
     }
   }
@@ -81,9 +78,10 @@ public final class ContainerRuntime implements ClusterRuntime {
             + "-"
             + Long.toString(System.nanoTime() & 0xffffffffL, 36);
     NodeImages images = new NodeImages(engine.client(), Images.standard(), launch.progress());
-    GenericContainer<?> toxiproxy =
-        ToxiproxyServer.chosen(() -> NodeImages.hasToxiproxy(engine.client())).container(images);
-    engine.describe(toxiproxy, "toxiproxy", "ordeal-%s-toxiproxy".formatted(run));
+    ToxiproxyServer server = ToxiproxyServer.chosen(() -> NodeImages.hasToxiproxy(engine.client()));
+    String image = server.image(images);
+    GenericContainer<?> toxiproxy = server.container(image);
+    engine.describe(toxiproxy, image, "toxiproxy", "ordeal-%s-toxiproxy".formatted(run));
     Teardown teardown = atExit();
     try {
       ToxiproxyGateway proxies = new ToxiproxyGateway(engine, toxiproxy, launch.spec(), run);
@@ -133,45 +131,39 @@ public final class ContainerRuntime implements ClusterRuntime {
       ContainerNetworks networks,
       String run)
       throws IOException {
-    NodeProgram program = launch.program(member, networks.addresses());
+    Path directory = launch.directory(member);
+    NodeProgram program =
+        BrokerJvm.chosen()
+            .adapt(
+                launch.program(member, networks.addresses()),
+                member,
+                directory,
+                ContainerAddresses.MOUNT);
     if (program.isForeign()) {
       throw new UsageException(
           "Only Java programs can run in containers: drop --runtime container.");
     }
-    Path directory = launch.directory(member);
     Files.createDirectories(directory.resolve("store"));
     program.writeFiles(directory);
-    // The directory's owner runs it, so that what the container writes is the harness's.
-    String user =
-        Files.getAttribute(directory, "unix:uid") + ":" + Files.getAttribute(directory, "unix:gid");
     String image =
         images.java(
             member.kind().isClientOfBrokers() ? member.group() : launch.system().name(),
-            program.classPath());
+            program.classPath(),
+            program.javaHome().orElse(null));
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
-    engine.describe(container, "node", ContainerNetworks.name(run, member));
-    container.withEnv(program.environment());
+    engine.describe(container, image, "node", ContainerNetworks.name(run, member));
     NodeClock clock = NodeClock.of(launch, member, directory);
     if (clock != null) {
       container.withEnv(NodeClock.environment(ContainerAddresses.MOUNT));
     }
+    container.withEnv(program.environment());
     List<String> command = new ArrayList<>(HostsFile.jvmFlags(member, ContainerAddresses.MOUNT));
     command.addAll(
         program.javaArguments(ContainerAddresses.MOUNT, Images.classPath(program.classPath())));
     container.withCommand(command.toArray(String[]::new));
-    container.withCreateContainerCmdModifier(
-        create ->
-            create
-                .withHostName(member.name())
-                .withIpv4Address(networks.addresses().bindAddress(member))
-                .withUser(user)
-                .withHostConfig(
-                    Objects.requireNonNullElseGet(create.getHostConfig(), HostConfig::newHostConfig)
-                        .withNetworkMode(networks.id(member))
-                        .withBinds(
-                            new Bind(
-                                directory.toString(),
-                                new Volume(ContainerAddresses.MOUNT.toString())))));
+    container.withCreateContainerCmdModifier(create -> create.withHostName(member.name()));
+    Engine.place(
+        container, networks.id(member), networks.addresses().bindAddress(member), directory);
     return new ContainerNode(
         member, directory, launch.ports(member, networks.addresses()), container, engine, clock);
   }

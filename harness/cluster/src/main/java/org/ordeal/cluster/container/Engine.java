@@ -7,13 +7,23 @@ import com.github.dockerjava.api.command.CreateNetworkResponse;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Network;
+import com.github.dockerjava.api.model.Volume;
+import com.google.common.base.Suppliers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.image.ContainerImage;
 import org.ordeal.model.failure.EnvironmentException;
@@ -29,6 +39,9 @@ import org.testcontainers.containers.GenericContainer;
  */
 record Engine(DockerClient client, String owner) {
   static final String OWNER_LABEL = ContainerImage.LABEL + ".owner";
+
+  private static final Supplier<Optional<String>> MISSING =
+      Suppliers.memoize(() -> unfit().or(() -> EngineTrial.failure(connect())));
 
   /**
    * Connects to the engine.
@@ -77,8 +90,16 @@ record Engine(DockerClient client, String owner) {
             .formatted(wanted, found));
   }
 
-  /** Returns why no cluster can be run in containers on this machine; empty where one can. */
+  /**
+   * Returns why no cluster can be run in containers on this machine; empty where one can. The first
+   * call makes an {@link EngineTrial}, which takes seconds.
+   */
   static Optional<String> missing() {
+    return MISSING.get();
+  }
+
+  /** Returns why no engine answers, or why the one that answers is of a kind that cannot work. */
+  static Optional<String> unfit() {
     return unreachable()
         .or(
             () ->
@@ -93,12 +114,44 @@ record Engine(DockerClient client, String owner) {
   }
 
   /** Names and labels a container; it is never pulled, and the caller waits until it serves. */
-  void describe(GenericContainer<?> container, String what, String name) {
+  void describe(GenericContainer<?> container, String image, String what, String name) {
     container.withLabels(labels(what));
-    container.withImagePullPolicy(image -> false);
-    container.withCreateContainerCmdModifier(create -> create.withName(name));
+    container.withImagePullPolicy(_ -> false);
+    // Testcontainers may put a registry's prefix before the name of an image that we have loaded.
+    container.withCreateContainerCmdModifier(create -> create.withName(name).withImage(image));
     container.setExposedPorts(List.of());
     container.setWaitStrategy(new NoWait());
+  }
+
+  /**
+   * Puts a container on one network, and gives it a directory at {@link ContainerAddresses#MOUNT}.
+   * The directory's owner runs it, so that what the container writes is the harness's.
+   */
+  static void place(GenericContainer<?> container, String network, String address, Path directory)
+      throws IOException {
+    String user =
+        Files.getAttribute(directory, "unix:uid") + ":" + Files.getAttribute(directory, "unix:gid");
+    Bind bind = new Bind(directory.toString(), new Volume(ContainerAddresses.MOUNT.toString()));
+    container.withCreateContainerCmdModifier(
+        create ->
+            create
+                .withIpv4Address(address)
+                .withUser(user)
+                .withHostConfig(
+                    Objects.requireNonNullElseGet(create.getHostConfig(), HostConfig::newHostConfig)
+                        .withNetworkMode(network)
+                        // SELinux refuses a bind without a label, and a FUSE mount takes none.
+                        .withSecurityOpts(List.of("label=disable"))
+                        .withBinds(bind)));
+  }
+
+  /** Returns the IPv4 ranges of all networks of the engine. */
+  List<Subnet> subnets() {
+    return client.listNetworksCmd().exec().stream()
+        .flatMap(network -> Stream.ofNullable(network.getIpam()))
+        .flatMap(ipam -> Stream.ofNullable(ipam.getConfig()).flatMap(List::stream))
+        .flatMap(config -> Subnet.parse(String.valueOf(config.getSubnet())).stream())
+        .toList();
   }
 
   /**
@@ -122,7 +175,7 @@ record Engine(DockerClient client, String owner) {
     } catch (ConflictException e) {
       return Optional.empty();
     } catch (DockerException e) {
-      if (String.valueOf(e.getMessage()).contains("overlaps")) {
+      if (String.valueOf(e.getMessage()).matches("(?s).*(overlaps|already used).*")) {
         return Optional.empty();
       }
       throw new EnvironmentException(

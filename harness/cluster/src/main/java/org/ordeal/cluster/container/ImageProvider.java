@@ -31,8 +31,8 @@ import org.ordeal.model.store.FileTree;
  * apache/rocketmq:5.1.0}.
  *
  * <p>Its jars are taken out of {@code $ROCKETMQ_HOME/lib} and run like those of a release, so that
- * they run on either runtime, on the harness's JDK and with the harness's settings; the image's own
- * JVM and start scripts are not used.
+ * they run on either runtime, with the harness's settings; the image's own JVM and start scripts
+ * are not used.
  */
 public record ImageProvider(Path cache) implements SystemProvider {
   private static final String HOME = "ROCKETMQ_HOME";
@@ -99,7 +99,7 @@ public record ImageProvider(Path cache) implements SystemProvider {
       progress.accept("Pulling the image " + reference + ".");
     }
     try {
-      engine.pullImageCmd(reference).start().awaitCompletion();
+      engine.pullImageCmd(withTag(reference)).start().awaitCompletion();
       return engine.inspectImageCmd(reference).exec();
     } catch (DockerException | DockerClientException refused) {
       throw new EnvironmentException(
@@ -112,6 +112,13 @@ public record ImageProvider(Path cache) implements SystemProvider {
       Thread.currentThread().interrupt();
       throw new EnvironmentException("Pulling " + reference + " was broken off.", asked);
     }
+  }
+
+  /** Adds the tag {@code latest} to a bare name, for which an engine would pull every tag. */
+  static String withTag(String reference) {
+    return reference.substring(reference.lastIndexOf('/') + 1).contains(":")
+        ? reference
+        : reference + ":latest";
   }
 
   private static Optional<String> home(InspectImageResponse image) {

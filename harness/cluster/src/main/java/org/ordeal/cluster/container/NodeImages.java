@@ -1,6 +1,9 @@
 package org.ordeal.cluster.container;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.github.dockerjava.api.DockerClient;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -11,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.image.ContainerImage;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.runtime.Machine;
@@ -29,7 +33,9 @@ final class NodeImages {
   private final DockerClient engine;
   private final Images images;
   private final Consumer<String> progress;
-  private final Map<List<Path>, String> byClassPath = new HashMap<>();
+  private final Map<Content, String> loaded = new HashMap<>();
+
+  private record Content(List<Path> classPath, @Nullable Path jdk) {}
 
   NodeImages(DockerClient engine, Images images, Consumer<String> progress) {
     this.engine = engine;
@@ -43,10 +49,21 @@ final class NodeImages {
    * @param software what is in it, such as {@code rocketmq:5.5.0}
    */
   String java(String software, List<Path> classPath) {
+    return java(software, classPath, null);
+  }
+
+  /** Returns such an image with a JDK of this machine; null stands for Ordeal's own. */
+  String java(String software, List<Path> classPath, @Nullable Path jdk) {
     // A repository's name has single separators between lower-case letters and digits.
     String repository = String.join("-", software.toLowerCase(Locale.ROOT).split("[^a-z0-9]+"));
-    return byClassPath.computeIfAbsent(
-        classPath, jars -> load(images.java("ordeal/" + repository + ":run", jars)));
+    String name = "ordeal/" + repository + ":run";
+    return loaded.computeIfAbsent(
+        new Content(classPath, jdk),
+        _ ->
+            load(
+                jdk == null
+                    ? images.java(name, classPath)
+                    : images.java(name + "-jdk", classPath, jdk)));
   }
 
   /** Returns the name of an image of Toxiproxy's server: the official one if it is there. */
@@ -88,7 +105,18 @@ final class NodeImages {
         .map(Path::of)
         .filter(Files::isExecutable)
         .or(() -> Machine.program("toxiproxy-server"))
-        .or(() -> Optional.of(Path.of(go, "bin", "server")).filter(Files::isExecutable));
+        .or(() -> Optional.of(Path.of(go, "bin", "server")).filter(NodeImages::isToxiproxy));
+  }
+
+  /** Returns whether Go has built a program from Toxiproxy's module. Does not start it. */
+  static boolean isToxiproxy(Path program) {
+    try {
+      return Files.isExecutable(program)
+          && Files.readString(program, ISO_8859_1)
+              .contains("\npath\tgithub.com/Shopify/toxiproxy/");
+    } catch (IOException unreadable) {
+      return false;
+    }
   }
 
   private String load(ContainerImage image) {

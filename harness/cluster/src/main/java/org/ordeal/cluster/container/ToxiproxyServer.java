@@ -1,7 +1,5 @@
 package org.ordeal.cluster.container;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.image.Images;
@@ -19,26 +17,34 @@ import org.testcontainers.utility.DockerImageName;
 enum ToxiproxyServer {
   EMBEDDED {
     @Override
-    GenericContainer<?> container(NodeImages images) {
-      List<Path> classPath = NodeProgram.ownClassPath();
-      GenericContainer<?> container =
-          new GenericContainer<>(DockerImageName.parse(images.java("client", classPath)));
+    String image(NodeImages images) {
+      return images.java("client", NodeProgram.ownClassPath());
+    }
+
+    @Override
+    GenericContainer<?> container(String image) {
+      GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
       container.withCommand(
           "-Xmx192m",
           "-XX:+UseSerialGC",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow",
           "-cp",
-          Images.classPath(classPath),
+          Images.classPath(NodeProgram.ownClassPath()),
           ToxiproxyMain.class.getName());
       return container;
     }
   },
   ORIGINAL {
     @Override
-    GenericContainer<?> container(NodeImages images) {
+    String image(NodeImages images) {
+      return images.toxiproxy();
+    }
+
+    @Override
+    GenericContainer<?> container(String image) {
       return new ToxiproxyContainer(
-          DockerImageName.parse(images.toxiproxy()).asCompatibleSubstituteFor("shopify/toxiproxy"));
+          DockerImageName.parse(image).asCompatibleSubstituteFor("shopify/toxiproxy"));
     }
   };
 
@@ -66,6 +72,9 @@ enum ToxiproxyServer {
     };
   }
 
+  /** Returns the name of its image, which the engine then has. */
+  abstract String image(NodeImages images);
+
   /** Describes its container, which is not created yet. */
-  abstract GenericContainer<?> container(NodeImages images);
+  abstract GenericContainer<?> container(String image);
 }

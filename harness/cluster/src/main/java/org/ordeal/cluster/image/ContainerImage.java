@@ -1,6 +1,9 @@
 package org.ordeal.cluster.image;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.command.LoadImageCallback;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerClientException;
@@ -31,6 +34,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarFile;
 import org.ordeal.model.failure.EnvironmentException;
 
 /**
@@ -74,7 +79,7 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
   /**
    * Writes the archive that {@code docker load} reads.
    *
-   * @return the id that an engine gives to the image
+   * @return the digest of its configuration, which depends on its content only
    * @throws EnvironmentException if a file cannot be read or written
    */
   public String save(Path archive) {
@@ -109,19 +114,27 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
   public boolean load(DockerClient engine) {
     Path archive = cache.resolve(UUID.randomUUID() + ".tar");
     try {
-      String id = save(archive);
-      Optional<String> before = idIn(engine);
-      if (before.equals(Optional.of(id))) {
+      save(archive);
+      JsonNode configuration = configuration(archive);
+      Optional<InspectImageResponse> before = inspect(engine);
+      if (before.filter(image -> has(image, configuration)).isPresent()) {
         return false;
       }
       try (InputStream in = Files.newInputStream(archive)) {
         // The plain command returns when it has sent the archive, not when the image is there.
         engine.loadImageAsyncCmd(in).exec(new LoadImageCallback()).awaitMessage();
       }
-      if (!idIn(engine).equals(Optional.of(id))) {
-        throw new IOException("the engine took the archive, but does not list the id " + id);
-      }
-      before.ifPresent(replaced -> remove(engine, replaced));
+      InspectImageResponse after =
+          inspect(engine)
+              .filter(image -> image.getRootFS() == null || has(image, configuration))
+              .orElseThrow(
+                  () ->
+                      new IOException(
+                          "the engine took the archive, but lists other content under this name"));
+      before
+          .map(InspectImageResponse::getId)
+          .filter(id -> !id.equals(after.getId()))
+          .ifPresent(replaced -> remove(engine, replaced));
       return true;
     } catch (IOException | DockerClientException e) {
       throw failed(name, e);
@@ -130,9 +143,36 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
     }
   }
 
-  private Optional<String> idIn(DockerClient engine) {
+  private static JsonNode configuration(Path archive) throws IOException {
+    try (TarFile tar = new TarFile(archive)) {
+      for (TarArchiveEntry entry : tar.getEntries()) {
+        if (entry.getName().equals("config.json")) {
+          return new ObjectMapper().readTree(tar.getInputStream(entry));
+        }
+      }
+    }
+    throw new IOException(archive + " has no config.json");
+  }
+
+  /**
+   * Compares layers and entry point, but no ids: an id is the digest of the configuration in
+   * Docker's classic image store, and of the manifest in containerd's, the default of Docker 29.
+   */
+  private static boolean has(InspectImageResponse image, JsonNode configuration) {
+    ObjectMapper json = new ObjectMapper();
+    return image.getRootFS() != null
+        && image.getConfig() != null
+        && configuration
+            .at("/rootfs/diff_ids")
+            .equals(json.valueToTree(image.getRootFS().getLayers()))
+        && configuration
+            .at("/config/Entrypoint")
+            .equals(json.valueToTree(image.getConfig().getEntrypoint()));
+  }
+
+  private Optional<InspectImageResponse> inspect(DockerClient engine) {
     try {
-      return Optional.of(engine.inspectImageCmd(name).exec().getId());
+      return Optional.of(engine.inspectImageCmd(name).exec());
     } catch (NotFoundException absent) {
       return Optional.empty();
     }

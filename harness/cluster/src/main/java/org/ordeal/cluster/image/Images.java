@@ -56,6 +56,15 @@ public record Images(Path cache) {
     return image(name, () -> java(Jib.fromScratch(), Extent.FULL, jars).setEntrypoint(JAVA));
   }
 
+  /** Returns such an image with a JDK of this machine, which has the same path in the image. */
+  public ContainerImage java(String name, List<Path> jars, Path jdk) {
+    return image(
+        name,
+        () ->
+            java(Jib.fromScratch(), RuntimeLayer.ofJdk(jdk, cache), jdk.toString(), jars)
+                .setEntrypoint(jdk.resolve("bin/java").toString()));
+  }
+
   /**
    * Returns the reference broker and NameServer: {@code docker run IMAGE mqbroker|mqnamesrv ...}.
    * Settings come from mounted files or the environment, see {@code docker run IMAGE --help}.
@@ -191,14 +200,20 @@ public record Images(Path cache) {
 
   private JibContainerBuilder java(JibContainerBuilder base, Extent extent, List<Path> jars)
       throws IOException {
+    return java(base, RuntimeLayer.of(extent, cache), RuntimeLayer.HOME, jars);
+  }
+
+  private JibContainerBuilder java(
+      JibContainerBuilder base, Layer runtime, String javaHome, List<Path> jars)
+      throws IOException {
     Layer application = layerFor(jars, "/app/");
     for (int i = 0; i < jars.size(); i++) {
       application.tree(place(i, jars.get(i)), jars.get(i));
     }
-    return base.addFileEntriesLayer(RuntimeLayer.of(extent, cache).entries())
+    return base.addFileEntriesLayer(runtime.entries())
         .addFileEntriesLayer(application.entries())
-        .addEnvironmentVariable("PATH", RuntimeLayer.HOME + "/bin")
-        .addEnvironmentVariable("JAVA_HOME", RuntimeLayer.HOME)
+        .addEnvironmentVariable("PATH", javaHome + "/bin")
+        .addEnvironmentVariable("JAVA_HOME", javaHome)
         .addEnvironmentVariable("LANG", "C.UTF-8")
         .addEnvironmentVariable("HOME", DATA)
         .setUser(RuntimeLayer.USER);

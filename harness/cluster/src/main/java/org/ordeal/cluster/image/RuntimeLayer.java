@@ -1,6 +1,7 @@
 package org.ordeal.cluster.image;
 
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,9 +95,41 @@ final class RuntimeLayer {
             .filter(one -> one.toString().matches(".*(\\.so|/bin/java)"));
     Set<Path> libraries = SharedLibraries.neededBy(binaries.toList());
     libraries.removeIf(library -> library.normalize().startsWith(runtime));
-    return new Layer(cache)
-        .tree(HOME, runtime)
-        .libraries(libraries)
+    return withSystemFiles(new Layer(cache).tree(HOME, runtime).libraries(libraries));
+  }
+
+  /**
+   * Returns the layer with a JDK of this machine in place of the linked runtime. The JDK keeps its
+   * path, since its libraries may find others by relative paths. Links become copies; Debian's JDKs
+   * have links that lead nowhere, which are left out.
+   */
+  static Layer ofJdk(Path home, Path cache) throws IOException {
+    List<Path> files = new ArrayList<>(List.of(home.resolve("bin/java")));
+    for (String folder : List.of("conf", "jre", "lib")) {
+      if (Files.isDirectory(home.resolve(folder))) {
+        files.addAll(FileTree.files(home.resolve(folder), FileVisitOption.FOLLOW_LINKS));
+      }
+    }
+    files.removeIf(
+        file ->
+            !Files.isRegularFile(file)
+                || file.endsWith("src.zip")
+                || WINDOW_SYSTEM.contains(file.getFileName().toString()));
+    Set<Path> libraries =
+        SharedLibraries.neededBy(
+            files.stream().filter(one -> one.toString().matches(".*(\\.so|/bin/java)")).toList());
+    libraries.addAll(SharedLibraries.commonlyNeeded());
+    List<Path> all = new ArrayList<>(files);
+    libraries.stream()
+        .map(Path::normalize)
+        .distinct()
+        .filter(one -> !files.contains(one))
+        .forEach(all::add);
+    return withSystemFiles(new Layer(cache).libraries(all));
+  }
+
+  private static Layer withSystemFiles(Layer layer) throws IOException {
+    return layer
         .text("/etc/passwd", "root:x:0:0::/:/none\nordeal:x:1000:1000::/data:/none\n")
         .text("/etc/group", "root:x:0:\nordeal:x:1000:\n")
         .text("/etc/nsswitch.conf", "hosts: files dns\n")

@@ -15,7 +15,7 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
 
-/** Checks a machine and reports what can run on it. Changes nothing. */
+/** Checks a machine and reports what can run on it. Leaves nothing behind. */
 public final class Doctor {
 
   // Three brokers, three NameServers and two client nodes.
@@ -59,12 +59,13 @@ public final class Doctor {
   public static List<Diagnosis> examine() {
     return List.of(
         java(),
+        brokerJvm(),
         linux(),
         addresses(),
         memory(),
         cache(Machine.cache("slots")),
-        helper("setsid", "Ctrl-C reaches the harness only"),
-        helper("setpriv", "nodes end with the harness, even when it is killed"),
+        wrapper(ChildWrapper.SETSID),
+        wrapper(ChildWrapper.SETPRIV),
         reference(),
         faultDisk(),
         clockLibrary(NodeClock.available()));
@@ -128,16 +129,22 @@ public final class Doctor {
     }
   }
 
-  private static Diagnosis helper(String program, String use) {
-    boolean there = Machine.program(program).isPresent();
-    return new Diagnosis(
-        program,
-        there ? Health.OK : Health.TIGHT,
-        there
-            ? "With it, " + use + "."
-            : "Not installed (package util-linux); with it, "
-                + use
-                + ". Without it the next command cleans up.");
+  private static Diagnosis brokerJvm() {
+    return Diagnosis.ok("JVM of brokers", BrokerJvm.chosen().description() + ".");
+  }
+
+  private static Diagnosis wrapper(ChildWrapper wrapper) {
+    String program = wrapper.words().getFirst();
+    return wrapper
+        .failure()
+        .map(
+            error ->
+                new Diagnosis(
+                    program,
+                    Health.TIGHT,
+                    "It fails (%s), so nodes start without it, and the next command cleans up. With util-linux 2.33 or newer, %s."
+                        .formatted(error, wrapper.benefit())))
+        .orElse(Diagnosis.ok(program, "With it, " + wrapper.benefit() + "."));
   }
 
   private static Diagnosis reference() {
@@ -161,10 +168,11 @@ public final class Doctor {
   }
 
   private static Diagnosis faultDisk() {
-    FuseSupport support = FuseSupport.probe();
+    FuseSupport support = MountTrial.fuse();
     return support.available()
         ? Diagnosis.ok(
-            "fault disk", "FUSE can be mounted: power loss and disk faults can be injected.")
+            "fault disk",
+            "A disk was mounted, listed and synced: power loss and disk faults can be injected.")
         : Diagnosis.missing("fault disk", support.reason());
   }
 }

@@ -29,6 +29,18 @@ public final class Machine {
     return Path.of(told.isBlank() ? System.getProperty("user.home") : told);
   }
 
+  /**
+   * Creates an empty folder for a trial that depends on its place, which the caller deletes. It is
+   * in the working directory, where results go by default, unless this user cannot write there.
+   */
+  public static Path scratchInWorkspace() throws IOException {
+    try {
+      return Files.createTempDirectory(Path.of("").toAbsolutePath(), ".ordeal-trial-");
+    } catch (IOException readOnly) {
+      return Files.createTempDirectory("ordeal-trial-");
+    }
+  }
+
   /** Finds a program on the path. */
   public static Optional<Path> program(String name) {
     return Stream.of(System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(":"))

@@ -63,7 +63,8 @@ public record NodeClock(Path control) implements WallClock {
     }
   }
 
-  private static void install(Path directory) throws IOException {
+  /** Writes the library into a node's directory. */
+  static void install(Path directory) throws IOException {
     try (InputStream library = NodeClock.class.getResourceAsStream(resource())) {
       if (library == null) {
         throw new IOException(

@@ -54,7 +54,6 @@ import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
-import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
@@ -187,7 +186,7 @@ public final class ServingCluster implements RunningCluster {
   public static Set<FaultRequirement> offered() {
     Set<FaultRequirement> needs =
         EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK, FaultRequirement.COMMANDS);
-    if (FuseSupport.probe().available()) {
+    if (MountTrial.fuse().available()) {
       needs.add(FaultRequirement.DISK);
       needs.add(FaultRequirement.DISK_LINK);
     }

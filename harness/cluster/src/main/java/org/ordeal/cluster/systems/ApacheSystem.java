@@ -26,6 +26,7 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
@@ -78,7 +79,7 @@ record ApacheSystem(
           // JRaft gets the transport that the brokers have.
           "-Dbolt.netty.epoll.switch=false");
 
-  /** 4.x does not start without such a file, and its jars have none. */
+  /** 4.x and 5.0 do not start without such a file, and their jars have none. */
   private static final String LOGBACK =
       """
       <configuration>
@@ -261,7 +262,7 @@ record ApacheSystem(
 
   private Map<String, String> files() {
     Map<String, String> files = new HashMap<>(homeFiles);
-    if (version4()) {
+    if (version4() || release().startsWith("5.0.")) {
       files.putIfAbsent("conf/logback_broker.xml", LOGBACK);
       files.putIfAbsent("conf/logback_namesrv.xml", LOGBACK);
     }
@@ -290,6 +291,9 @@ record ApacheSystem(
 
   @Override
   public SystemUnderTest trained(Consumer<String> progress) throws InterruptedException {
+    if (BrokerJvm.chosen().jdk() != null) {
+      return this; // A cache fits only the JDK that made it.
+    }
     List<String> flags =
         new ArrayList<>(JvmFlags.of(NodeKind.BROKER, JvmProfile.LIGHT_LOAD, FLAGS));
     flags.addAll(List.of("-Xmx1g", JvmFlags.QUICK_COMPILER));

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.BrokerJvm;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 
 /**
@@ -32,6 +34,11 @@ public record CarriedSystem(
    * @param scratch a folder in which one of them is written
    */
   public static Map<String, Path> files(SystemUnderTest system, Path scratch) {
+    if (!BrokerJvm.chosen().isStandard()) {
+      throw new UsageException(
+          "Pods run brokers on Ordeal's JDK with its options: unset %s and %s."
+              .formatted(BrokerJvm.HOME, BrokerJvm.OPTIONS));
+    }
     if (!(system instanceof ApacheSystem build)) {
       return Map.of();
     }

@@ -103,7 +103,7 @@ public final class ChangedLines {
       for (var file : files.entrySet()) {
         file.setValue(instrumenter.instrument(file.getValue(), file.getKey()));
       }
-      files.putAll(ClassJar.own(CoverageRecorder.class.getName()));
+      files.putAll(ClassJar.forJava8(CoverageRecorder.class.getName()));
       var jacoco = Instrumenter.class.getProtectionDomain().getCodeSource().getLocation();
       List<Path> jars = new ArrayList<>(release.jars());
       jars.addAll(0, List.of(ClassJar.cached(cache, files), Path.of(jacoco.toURI())));

@@ -17,7 +17,8 @@ import org.jacoco.core.data.ExecutionDataWriter;
  *
  * <p>JaCoCo's agent saves them only at a clean exit, or over a port. This class appends new hits
  * every 10 ms, so a killed server loses only its last moment. It runs on the server's class path,
- * uses no other class of Ordeal, and has no nested classes.
+ * uses no other class of Ordeal, and has no nested classes. It must use only the API and the byte
+ * code of Java 8, the oldest JDK of a broker: so it joins no strings with {@code +}.
  */
 public final class CoverageRecorder {
   /** System property for the directory of the files. Default: the home of the node. */
@@ -27,7 +28,9 @@ public final class CoverageRecorder {
   private static final Map<Long, ExecutionData> CLASSES = new ConcurrentHashMap<>();
 
   static {
-    Thread.ofPlatform().daemon().name("ordeal-coverage").start(CoverageRecorder::save);
+    Thread saver = new Thread(CoverageRecorder::save, "ordeal-coverage");
+    saver.setDaemon(true);
+    saver.start();
   }
 
   private CoverageRecorder() {}
@@ -39,7 +42,7 @@ public final class CoverageRecorder {
 
   private static void save() {
     String directory = System.getProperty(DIRECTORY, System.getProperty("user.home"));
-    File file = new File(directory, "jacoco-" + System.nanoTime() + ".exec");
+    File file = new File(directory, String.format("jacoco-%s.exec", System.nanoTime()));
     Map<ExecutionData, boolean[]> saved = new HashMap<>();
     try (var out = new BufferedOutputStream(new FileOutputStream(file))) {
       ExecutionDataWriter writer = new ExecutionDataWriter(out);
@@ -54,7 +57,7 @@ public final class CoverageRecorder {
         Thread.sleep(INTERVAL_MILLIS);
       }
     } catch (IOException | InterruptedException e) {
-      System.err.println("Ordeal records no more coverage: " + e);
+      System.err.printf("Ordeal records no more coverage: %s%n", e);
     }
   }
 }

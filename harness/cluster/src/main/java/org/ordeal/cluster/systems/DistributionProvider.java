@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.FileTree;
@@ -96,7 +97,8 @@ public final class DistributionProvider implements SystemProvider {
     Map<String, String> configuration = configuration(directory);
     Stream<Path> files =
         Stream.concat(jars.stream(), configuration.keySet().stream().map(directory::resolve));
-    return new ApacheSystem(name, Digests.of(files.toList()), jars, configuration, null);
+    return new ApacheSystem(
+        name, BrokerJvm.chosen().qualify(Digests.of(files.toList())), jars, configuration, null);
   }
 
   /**

@@ -74,6 +74,10 @@ final class JvmFlags {
           "-XX:MaxDirectMemorySize=512m",
           QUICK_COMPILER);
 
+  private static final String COLLECTOR =
+      "-XX:\\+Use(Serial|Parallel|ParallelOld|ConcMarkSweep|G1|Z|Shenandoah|Epsilon)GC";
+  private static final String HEAP = "-Xm[sx].*|-XX:(Max|Initial)(HeapSize|RAMPercentage)=.*";
+
   private JvmFlags() {}
 
   /** Returns the flags that every node of that kind gets, and the system's own. */
@@ -92,11 +96,24 @@ final class JvmFlags {
           List.of(
               "-XX:+UseG1GC", "-Xms2g", "-Xmx2g", "-XX:+UnlockDiagnosticVMOptions", OWN_PROFILES));
     }
-    // Such as an agent or a profiler.
-    String more = System.getenv("ORDEAL_%s_JAVA_OPTIONS".formatted(kind.name()));
-    if (more != null && !more.isBlank()) {
-      flags.addAll(List.of(more.strip().split("\\s+")));
+    String more = System.getenv().getOrDefault("ORDEAL_%s_JAVA_OPTIONS".formatted(kind.name()), "");
+    return more.isBlank()
+        ? List.copyOf(flags)
+        : overridden(flags, List.of(more.strip().split("\\s+")));
+  }
+
+  /**
+   * Returns Ordeal's flags and then the user's, which win. A JVM refuses two collectors, and an
+   * initial heap above the maximum, so the user's choice of either removes ours.
+   */
+  static List<String> overridden(List<String> own, List<String> users) {
+    List<String> flags = new ArrayList<>(own);
+    for (String kind : List.of(COLLECTOR, HEAP)) {
+      if (users.stream().anyMatch(flag -> flag.matches(kind))) {
+        flags.removeIf(flag -> flag.matches(kind));
+      }
     }
+    flags.addAll(users);
     return List.copyOf(flags);
   }
 }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -53,7 +54,8 @@ public final class ReferenceProvider implements SystemProvider {
               .formatted(argument));
     }
     List<Path> classPath = classPath();
-    return new ReferenceSystem("reference", Digests.of(classPath), classPath, aotCache());
+    return new ReferenceSystem(
+        "reference", BrokerJvm.chosen().qualify(Digests.of(classPath)), classPath, aotCache());
   }
 
   /**

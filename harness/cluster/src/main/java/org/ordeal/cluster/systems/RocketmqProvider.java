@@ -12,6 +12,7 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.resolution.VersionRangeResolutionException;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -77,7 +78,7 @@ public final class RocketmqProvider implements SystemProvider {
 
   private SystemUnderTest fetch(String version, Consumer<String> progress) {
     List<Path> jars = serverJars(version, progress);
-    return new ApacheSystem(nameOf(version), Digests.of(jars), jars);
+    return new ApacheSystem(nameOf(version), BrokerJvm.chosen().qualify(Digests.of(jars)), jars);
   }
 
   /**

@@ -38,8 +38,9 @@ class ToxiproxyServerIT {
       assumeThat(NodeImages.hasToxiproxy(engine.client())).as(NodeImages.NO_SERVER).isTrue();
     }
     NodeImages images = new NodeImages(engine.client(), Images.standard(), line -> {});
-    GenericContainer<?> container = server.container(images);
-    engine.describe(container, "toxiproxy", "ordeal-of-a-test-" + UUID.randomUUID());
+    String image = server.image(images);
+    GenericContainer<?> container = server.container(image);
+    engine.describe(container, image, "toxiproxy", "ordeal-of-a-test-" + UUID.randomUUID());
     try {
       container.start();
       cutAndHeal(address(container));

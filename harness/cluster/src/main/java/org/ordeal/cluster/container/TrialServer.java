@@ -1,0 +1,34 @@
+package org.ordeal.cluster.container;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The program in the container of an {@link EngineTrial}: sends one file to one client. */
+public final class TrialServer {
+  static final int PORT = 8475;
+  static final String READY = "listening";
+
+  /** Ends the container even if the harness was killed. */
+  private static final int LIFETIME_MILLIS = 120_000;
+
+  private TrialServer() {}
+
+  /** Takes the address to listen on, and the file. Sends nothing if the file cannot be read. */
+  public static void main(String[] args) throws IOException {
+    try (ServerSocket server = new ServerSocket(PORT, 1, InetAddress.ofLiteral(args[0]))) {
+      server.setSoTimeout(LIFETIME_MILLIS);
+      System.out.println(READY);
+      try (Socket client = server.accept()) {
+        try {
+          Files.copy(Path.of(args[1]), client.getOutputStream());
+        } catch (IOException unreadable) {
+          System.out.println(unreadable);
+        }
+      }
+    }
+  }
+}
