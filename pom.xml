@@ -56,9 +56,11 @@
     <module>harness/live</module>
     <module>harness/kubernetes</module>
     <module>harness/cli</module>
+    <module>harness/launcher</module>
     <module>harness/junit</module>
-    <module>harness/system-tests</module>
+    <module>harness/maven-plugin</module>
     <module>harness/distribution</module>
+    <module>harness/system-tests</module>
     <module>harness/example</module>
   </modules>
 
@@ -66,6 +68,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- For the modules that run in the JVM of a user: launcher, junit and maven-plugin. -->
+    <clients.release>8</clients.release>
     <!-- Flags every JVM that this project starts for its own code needs: foreign-function calls, and the
          Unsafe of Netty and JRaft, without a warning on standard error. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
@@ -76,30 +80,30 @@
     <!-- The analysis puts JaCoCo's agent here. -->
     <argLine/>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <clojure.version>1.12.3</clojure.version>
+    <awaitility.version>4.4.0</awaitility.version>
+    <clojure.version>1.12.7</clojure.version>
     <errorprone.version>2.50.0</errorprone.version>
     <fabric8.version>7.9.0</fabric8.version>
     <googlejavaformat.version>1.35.0</googlejavaformat.version>
-    <guava.version>32.1.2-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hppc.version>0.10.0</hppc.version>
-    <jackson.version>2.21.8</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <javadiffutils.version>4.12</javadiffutils.version>
-    <javassist.version>3.30.2-GA</javassist.version>
+    <javadiffutils.version>4.18</javadiffutils.version>
+    <javassist.version>3.33.0-GA</javassist.version>
     <jib.version>0.28.1</jib.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
-    <maven.resolver.provider.version>3.9.16</maven.resolver.provider.version>
-    <maven.resolver.supplier.version>2.0.17</maven.resolver.supplier.version>
-    <netty.version>4.1.137.Final</netty.version>
+    <junit.version>5.14.5</junit.version>
+    <maven.libraries.version>3.9.16</maven.libraries.version>
+    <mima.version>2.4.48</mima.version>
+    <netty.version>4.1.141.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <pebble.version>4.2.1</pebble.version>
     <uplot.version>1.6.30</uplot.version>
@@ -216,18 +220,7 @@
         <version>${jspecify.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.apache.maven.resolver</groupId>
-        <artifactId>maven-resolver-supplier-mvn3</artifactId>
-        <version>${maven.resolver.supplier.version}</version>
-      </dependency>
-      <dependency>
-        <!-- Reads the user's settings.xml: mirrors, proxies, credentials, where the local repository is. -->
-        <groupId>org.apache.maven</groupId>
-        <artifactId>maven-settings-builder</artifactId>
-        <version>${maven.resolver.provider.version}</version>
-      </dependency>
-      <dependency>
-        <!-- The resolver's classes name it and its supplier leaves it out. -->
+        <!-- The resolver's classes name it and leave it out. -->
         <groupId>javax.inject</groupId>
         <artifactId>javax.inject</artifactId>
         <version>1</version>
@@ -292,7 +285,7 @@
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.11.4</version>
+        <version>1.14.1</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>
@@ -313,37 +306,27 @@
       <dependency>
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
-        <version>5.18.1</version>
+        <version>5.19.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.maven.resolver</groupId>
-        <artifactId>maven-resolver-api</artifactId>
-        <version>${maven.resolver.supplier.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.maven.resolver</groupId>
-        <artifactId>maven-resolver-impl</artifactId>
-        <version>${maven.resolver.supplier.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.maven.resolver</groupId>
-        <artifactId>maven-resolver-spi</artifactId>
-        <version>${maven.resolver.supplier.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.maven.resolver</groupId>
-        <artifactId>maven-resolver-util</artifactId>
-        <version>${maven.resolver.supplier.version}</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.maven</groupId>
-        <artifactId>maven-builder-support</artifactId>
-        <version>${maven.resolver.provider.version}</version>
+        <artifactId>maven-resolver-provider</artifactId>
+        <version>${maven.libraries.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven</groupId>
+        <artifactId>maven-model-builder</artifactId>
+        <version>${maven.libraries.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.plexus</groupId>
+        <artifactId>plexus-utils</artifactId>
+        <version>3.6.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -363,22 +346,22 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.13.1</version>
+        <version>2.15.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.38.0</version>
+        <version>2.53.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.j2objc</groupId>
         <artifactId>j2objc-annotations</artifactId>
-        <version>2.8</version>
+        <version>3.1</version>
       </dependency>
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.19.0</version>
+        <version>1.23.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -454,6 +437,8 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms256m</arg>
+              <!-- Java 8 is obsolete, and RocketMQ is built with it. -->
+              <arg>-Xlint:-options</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -563,6 +548,7 @@
       <properties>
         <skipUnitTests>true</skipUnitTests>
         <maven.resources.skip>true</maven.resources.skip>
+        <maven.plugin.skip>true</maven.plugin.skip>
       </properties>
       <build>
         <pluginManagement>
@@ -733,7 +719,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-processing,-serial,-classfile,-path,-requires-automatic,-this-escape,-restricted</arg>
+                <arg>-Xlint:all,-options,-processing,-serial,-classfile,-path,-requires-automatic,-this-escape,-restricted</arg>
                 <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:WARN -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:WARN</arg>
               </compilerArgs>
               <annotationProcessorPaths>

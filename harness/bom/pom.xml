@@ -41,6 +41,11 @@
     <dependencies>
       <dependency>
         <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-launcher</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-stores</artifactId>
         <version>${project.version}</version>
       </dependency>

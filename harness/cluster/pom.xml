@@ -36,8 +36,10 @@
       <artifactId>testcontainers-toxiproxy</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.maven.resolver</groupId>
-      <artifactId>maven-resolver-supplier-mvn3</artifactId>
+      <!-- Maven's resolver with the user's settings, outside Maven. -->
+      <groupId>eu.maveniverse.maven.mima.runtime</groupId>
+      <artifactId>standalone-static</artifactId>
+      <version>${mima.version}</version>
       <exclusions>
         <exclusion>
           <!-- For Maven's dependency injection, which the supplier replaces. -->
@@ -47,15 +49,9 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.apache.maven</groupId>
-      <artifactId>maven-settings-builder</artifactId>
-      <exclusions>
-        <exclusion>
-          <!-- For encrypted passwords, which Ordeal does not read. -->
-          <groupId>org.codehaus.plexus</groupId>
-          <artifactId>plexus-sec-dispatcher</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>eu.maveniverse.maven.mima</groupId>
+      <artifactId>context</artifactId>
+      <version>${mima.version}</version>
     </dependency>
     <dependency>
       <!-- Writes images. After Testcontainers and the resolver, whose newer commons-compress and HTTP client

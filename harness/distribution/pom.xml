@@ -13,7 +13,7 @@
   <artifactId>ordeal-distribution</artifactId>
   <packaging>pom</packaging>
   <name>Ordeal: release archive</name>
-  <description>The release archive, in a jar on the class path of tests that use ordeal-junit.</description>
+  <description>The release archive and its Java runtime, each in a jar, for the Maven plugin and the JUnit extension.</description>
 
   <dependencies>
     <!-- For the order of the build: the archive takes what these modules have gathered. -->
@@ -94,6 +94,60 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The Java runtime for this machine's processor, in a jar with a classifier such as linux-amd64. -->
+      <id>runtime</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/make-runtime</executable>
+                  <arguments>
+                    <argument>${java.home}</argument>
+                    <argument>${project.build.directory}/runtime-jar/org/ordeal/distribution/runtime-linux-${os.arch}.tar.gz</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>linux-${os.arch}</classifier>
+                  <classesDirectory>${project.build.directory}/runtime-jar</classesDirectory>
+                  <skipIfEmpty>true</skipIfEmpty>
+                  <archive>
+                    <compress>false</compress>
+                  </archive>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The downloads of a release, in target/release: the archive with a Java runtime, and its SBOM. -->
       <id>archive</id>

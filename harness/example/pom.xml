@@ -15,7 +15,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <spring-boot.version>3.5.7</spring-boot.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -104,6 +104,14 @@
         <dependency>
           <groupId>org.ordeal</groupId>
           <artifactId>ordeal-distribution</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- For the order of the build: a test installs it. -->
+          <groupId>org.ordeal</groupId>
+          <artifactId>ordeal-maven-plugin</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -14,22 +14,20 @@
   <name>Ordeal: junit</name>
 
   <properties>
-    <!-- A library for programs that run on older JVMs; the build itself needs a JDK 25. -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>${clients.release}</maven.compiler.release>
+    <!-- For Java 8, javac always warns about ElementType.MODULE in @NullMarked. .ci/run still reads the findings. -->
+    <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-history</artifactId>
-      <exclusions>
-        <exclusion>
-          <!-- Only for EDN histories, which this module never reads. -->
-          <groupId>org.clojure</groupId>
-          <artifactId>clojure</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>ordeal-launcher</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <!-- Named here, or Maven gives users Testcontainers' older version, on which Jackson does not start. -->

@@ -28,11 +28,6 @@
       <artifactId>ordeal-cli</artifactId>
     </dependency>
     <dependency>
-      <!-- The gate needs Clojure for Knossos. Otherwise the exclusion in ordeal-junit would remove it. -->
-      <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-history</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.javassist</groupId>
       <artifactId>javassist</artifactId>
       <version>${javassist.version}</version>
@@ -95,39 +90,43 @@
 
   <profiles>
     <profile>
-      <!-- The gate is a command and no test, so no switch for tests can skip it or ignore its failure.
-           .mvn/jvm.config hides the stack trace that the plugin prints for a closed gate. -->
+      <!-- The gate, by the plugin that users have. -->
       <id>chaos</id>
-      <properties>
-        <!-- Select a toolchain even if Maven runs on a fitting JDK, or 'java' is taken from the PATH. -->
-        <toolchain.jdk.mode>Never</toolchain.jdk.mode>
-      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.ordeal</groupId>
+          <artifactId>ordeal-distribution</artifactId>
+          <!-- For the order of the build: the plugin resolves it. -->
+          <type>pom</type>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
+            <groupId>org.ordeal</groupId>
+            <artifactId>ordeal-maven-plugin</artifactId>
+            <version>${project.version}</version>
             <executions>
               <execution>
                 <id>chaos-gate</id>
-                <phase>verify</phase>
                 <goals>
-                  <goal>exec</goal>
+                  <goal>gate</goal>
                 </goals>
                 <configuration>
                   <skip>false</skip>
-                  <executable>java</executable>
+                  <keepGoing>true</keepGoing>
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-                  <commandlineArgs>
-                    ${jvm.flags} -ea:org.ordeal... -XX:TieredStopAtLevel=1
-                    "-Dordeal.home=${maven.multiModuleProjectDirectory}" -classpath %classpath org.ordeal.cli.Main
-                    gate --run --keep-going --store target/ordeal --system "${ordeal.system}" --policy "${ordeal.policy}"
-                  </commandlineArgs>
+                  <store>${maven.multiModuleProjectDirectory}/target/ordeal</store>
+                  <cacheDirectory>${maven.multiModuleProjectDirectory}/target/ordeal-release</cacheDirectory>
+                  <!-- Our pipelines publish target/ordeal/junit.xml, which exists even if this module is not reached. -->
+                  <reportsDirectory>${project.build.directory}/gate</reportsDirectory>
                   <environmentVariables>
                     <ORDEAL_TOXIPROXY>${ordeal.toxiproxy}</ORDEAL_TOXIPROXY>
-                    <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-                    <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
-                    <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
+                    <!-- Each build is a new release, which would not repay its ahead-of-time caches. -->
+                    <ORDEAL_BUILD>never</ORDEAL_BUILD>
+                    <ORDEAL_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</ORDEAL_JAVA_OPTIONS>
                   </environmentVariables>
                 </configuration>
               </execution>

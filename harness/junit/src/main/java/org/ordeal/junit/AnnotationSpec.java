@@ -5,13 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Locale;
-import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,7 @@ final class AnnotationSpec {
   /** Returns the folder for all files: {@code ordeal.store}, or one in the build's output. */
   static Path store() {
     boolean gradle = System.getProperty("org.gradle.test.worker") != null;
-    return Path.of(property("ordeal.store", gradle ? "build/ordeal" : "target/ordeal"))
+    return Paths.get(property("ordeal.store", gradle ? "build/ordeal" : "target/ordeal"))
         .toAbsolutePath();
   }
 
@@ -32,25 +31,13 @@ final class AnnotationSpec {
     return Files.createTempDirectory(Files.createDirectories(store()), "cluster");
   }
 
-  /** Returns the file for {@code ordeal run --spec}. A null stands for the default. */
-  static ObjectNode spec(Cluster cluster, Faults faults) throws IOException {
+  /**
+   * Returns the file for {@code ordeal run --spec}, without the cluster: options describe that. A
+   * null stands for the default.
+   */
+  static ObjectNode spec(Faults faults) throws IOException {
     ObjectMapper json = new ObjectMapper();
-    Properties properties = new Properties();
-    properties.load(new StringReader(String.join("\n", cluster.properties())));
-    properties.replaceAll((name, value) -> value.toString().strip());
-    ObjectNode spec =
-        json.createObjectNode()
-            .put("system", cluster.system())
-            .put("requirement", faults.require());
-    spec.putObject("cluster")
-        .put("topology", label(cluster.topology()))
-        .put("flush", label(cluster.flush()))
-        .put("nodes", positive(cluster.nodes()))
-        .put("groups", cluster.groups())
-        .put("nameServers", cluster.nameServers())
-        .put("proxies", cluster.proxies())
-        .put("runtime", cluster.runtime())
-        .set("properties", json.valueToTree(properties));
+    ObjectNode spec = json.createObjectNode().put("requirement", faults.require());
     spec.putObject("load")
         .put("workload", faults.workload())
         .put("rate", positive(faults.rate()))
@@ -64,9 +51,9 @@ final class AnnotationSpec {
       Stream.of(String.join(",", faults.value()).split(","))
           .filter(fault -> !fault.matches("|none"))
           .forEach(requests::add);
-      spec.put("seed", new SecureRandom().nextLong(1L << 48));
+      spec.put("seed", new SecureRandom().nextLong() >>> 16);
     } else {
-      JsonNode file = json.readTree(Path.of(faults.schedule()).toFile());
+      JsonNode file = json.readTree(Paths.get(faults.schedule()).toFile());
       spec.putObject("faults")
           .put("pace", file.has("rounds") ? "eager" : "exact")
           .set(file.has("rounds") ? "script" : "schedule", file);
@@ -77,22 +64,19 @@ final class AnnotationSpec {
   /**
    * Returns the options that override the file: the build's system properties, and the durations,
    * whose units only the command line reads.
+   *
+   * @param runtime that of the annotation; empty for that of the file
    */
-  static List<String> overrides(Faults faults) {
+  static List<String> overrides(Faults faults, String runtime) {
     boolean annotated = faults.spec().isEmpty();
     return Stream.of(
-            "--system=" + property("ordeal.system", ""),
-            "--runtime=" + property("ordeal.runtime", ""),
+            "--system=" + (annotated ? "" : property("ordeal.system", "")),
+            "--runtime=" + property("ordeal.runtime", runtime),
             "--seed=" + property("ordeal.seed", ""),
             "--time=" + (annotated ? property("ordeal.time", faults.time()) : ""),
             "--recovery=" + (annotated ? faults.recovery() : ""))
         .filter(option -> !option.matches("--\\w+=|--seed=0"))
-        .toList();
-  }
-
-  /** Returns Ordeal's spelling of a value such as {@code SYNC_MASTER} or {@code ASYNC_FLUSH}. */
-  private static String label(String value) {
-    return value.toLowerCase(Locale.ROOT).replace('_', '-').replace("-flush", "");
+        .collect(Collectors.toList());
   }
 
   private static @Nullable Integer positive(int value) {

@@ -8,7 +8,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The cluster that tests run on. On a method it replaces that of the class. */
+/**
+ * The cluster that tests run on. On a method it replaces that of the class.
+ *
+ * <p>An attribute that is not set comes from the files of {@link #like}, or else has its default.
+ */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
@@ -16,23 +20,32 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 public @interface Cluster {
 
-  /** System under test, as {@code --system} takes it. Property {@code ordeal.system}. */
-  String system() default "reference";
+  /**
+   * Your property files, or their folder, as {@code --like} takes them; relative to the directory
+   * in which the tests run. They give the topology, the size and the settings.
+   */
+  String[] like() default {};
 
-  /** Topology, as {@code --topology} takes it. */
-  String topology() default "dledger";
+  /**
+   * System under test, as {@code --system} takes it. Default: {@code reference}. Property {@code
+   * ordeal.system}.
+   */
+  String system() default "";
 
-  /** {@code sync} or {@code async}. */
-  String flush() default "sync";
+  /** Topology, as {@code --topology} takes it. Default: {@code dledger}. */
+  String topology() default "";
+
+  /** {@code sync} or {@code async}. Default: {@code sync}. */
+  String flush() default "";
 
   /** Brokers in each group; 0 for what the topology needs. */
   int nodes() default 0;
 
-  /** Broker groups. */
-  int groups() default 1;
+  /** Broker groups. Default: 1. */
+  int groups() default 0;
 
-  /** NameServers. */
-  int nameServers() default 3;
+  /** NameServers. Default: 3. */
+  int nameServers() default 0;
 
   /** Apache's proxies in front of the brokers, for gRPC clients. */
   int proxies() default 0;

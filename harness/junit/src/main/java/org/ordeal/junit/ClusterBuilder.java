@@ -1,14 +1,22 @@
 package org.ordeal.junit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes a cluster in code, with the attributes and defaults of {@link Cluster}. Not
@@ -24,11 +32,19 @@ public final class ClusterBuilder {
 
   private final Map<String, Object> options = new LinkedHashMap<>();
   private final List<String> properties = new ArrayList<>();
+  private final List<Path> like = new ArrayList<>();
 
   ClusterBuilder(Cluster cluster) {
+    like(cluster.like());
     system(cluster.system()).topology(cluster.topology()).flush(cluster.flush());
     groups(cluster.groups()).nameServers(cluster.nameServers());
     nodes(cluster.nodes()).proxies(cluster.proxies()).properties(cluster.properties());
+  }
+
+  /** Adds files to {@link Cluster#like}. */
+  public ClusterBuilder like(String... files) {
+    Stream.of(files).forEach(file -> like.add(Paths.get(file).toAbsolutePath().normalize()));
+    return this;
   }
 
   /** Sets {@link Cluster#system}. */
@@ -68,7 +84,7 @@ public final class ClusterBuilder {
 
   /** Adds broker properties, each as {@code key=value}. */
   public ClusterBuilder properties(String... more) {
-    properties.addAll(List.of(more));
+    properties.addAll(Arrays.asList(more));
     return this;
   }
 
@@ -113,15 +129,46 @@ public final class ClusterBuilder {
     }
     return read.entrySet().stream()
         .map(one -> one.toString().replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n"))
-        .map("\"--property=%s\"\n"::formatted)
+        .map(one -> "\"--property=" + one + "\"\n")
         .collect(Collectors.joining());
   }
 
-  /** Returns the options of the command line, given the place of {@link #propertyFile}. */
-  List<String> options(String conf) {
+  /**
+   * Writes {@link #propertyFile} outside the results, for its owner only. The caller deletes it.
+   */
+  Path writePropertyFile() throws IOException {
+    return Files.write(Files.createTempFile("ordeal", ".args"), propertyFile().getBytes(UTF_8));
+  }
+
+  /** Returns the user's files and folders, as absolute paths. */
+  List<Path> files() {
+    return like;
+  }
+
+  /**
+   * Returns the options of the command line.
+   *
+   * @param conf the place of {@link #propertyFile}
+   * @param seen gives the place of each of the {@link #files}, as the command sees it
+   */
+  List<String> options(String conf, Function<Path, String> seen) {
+    Map<String, Object> stated = new LinkedHashMap<>();
+    if (like.isEmpty()) {
+      stated.put("system", "reference");
+      stated.put("topology", "dledger");
+      stated.put("flush", "sync");
+      stated.put("groups", 1);
+      stated.put("nameservers", 3);
+    }
+    options.forEach(
+        (name, value) -> {
+          if (!value.equals("") && !value.equals(0)) {
+            stated.put(name, value);
+          }
+        });
     List<String> args = new ArrayList<>();
-    options.forEach((name, value) -> args.add("--" + name + "=" + value));
-    args.removeAll(List.of("--nodes=0", "--proxies=0"));
+    like.forEach(file -> args.add("--like=" + seen.apply(file)));
+    stated.forEach((name, value) -> args.add("--" + name + "=" + value));
     if (!properties.isEmpty()) {
       args.add("@" + conf);
     }

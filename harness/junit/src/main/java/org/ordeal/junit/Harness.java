@@ -3,22 +3,18 @@ package org.ordeal.junit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Paths;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.launcher.Installation;
+import org.ordeal.launcher.PackedRelease;
 
-/**
- * An unpacked release of Ordeal, whose command line does all the work in a process of its own. That
- * finds a JDK 25, whichever JVM the tests run on.
- *
- * @param home its directory
- */
-record Harness(Path home) {
+/** Finds the release of Ordeal that does the work for a test. */
+final class Harness {
 
   private static final String PROPERTY = "ordeal.home";
   private static final String VARIABLE = "ORDEAL_HOME";
+
+  private Harness() {}
 
   /**
    * Finds the release that the system property {@code ordeal.home} names, or else the variable
@@ -26,47 +22,26 @@ record Harness(Path home) {
    *
    * @throws IllegalStateException where there is none
    */
-  static Harness find() {
+  static Installation find() {
     String given = AnnotationSpec.property(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
-    return given.isEmpty() ? packed(Harness.class.getResource(PackedRelease.RESOURCE)) : at(given);
+    return given.isEmpty()
+        ? packed(Harness.class.getResource(PackedRelease.ARCHIVE))
+        : Installation.at(Paths.get(given));
   }
 
-  /** Returns the release in an archive of the class path. */
-  static Harness packed(@Nullable URL archive) {
+  /** Returns the release in an archive of the class path, with its Java if that is there too. */
+  static Installation packed(@Nullable URL archive) {
     if (archive == null) {
       throw new IllegalStateException(
-          "Ordeal was not found. Add org.ordeal:ordeal-distribution to the dependencies of your tests, or name the directory of an unpacked release in %s or in the system property %s."
-              .formatted(VARIABLE, PROPERTY));
+          String.format(
+              "Ordeal was not found. Add org.ordeal:ordeal-distribution to the dependencies of your tests, or name the directory of an unpacked release in %s or in the system property %s.",
+              VARIABLE, PROPERTY));
     }
     try {
-      return new Harness(PackedRelease.unpack(archive, PackedRelease.cache()));
+      URL runtime = Harness.class.getResource(PackedRelease.RUNTIME);
+      return Installation.at(PackedRelease.unpack(archive, runtime, PackedRelease.cache()));
     } catch (IOException e) {
       throw new UncheckedIOException("Ordeal could not be unpacked", e);
     }
-  }
-
-  /** Returns the release in a directory. */
-  static Harness at(String given) {
-    Harness harness = new Harness(Path.of(given));
-    if (!Files.isExecutable(harness.launcher())) {
-      throw new IllegalStateException(
-          "%s is no release of Ordeal: it has no program 'ordeal'.".formatted(given));
-    }
-    return harness;
-  }
-
-  private Path launcher() {
-    return home.resolve("ordeal").toAbsolutePath();
-  }
-
-  /**
-   * Starts a command; its standard input stays open as long as this JVM lives.
-   *
-   * @param output takes all that it prints
-   */
-  Process start(List<String> args, ProcessBuilder.Redirect output) throws IOException {
-    List<String> command = new ArrayList<>(List.of(launcher().toString()));
-    command.addAll(args);
-    return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
   }
 }

@@ -15,18 +15,24 @@ import com.github.dockerjava.api.model.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.MountableFile;
 
 /**
  * A whole cluster in one container, for Testcontainers 2. It needs no release and no JDK 25 on this
@@ -73,9 +79,14 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
     super(DockerImageName.parse(image));
     this.image = image;
     List<String> args =
-        new ArrayList<>(List.of("cluster", "keep", "--rate=0", "--dir=/data/cluster"));
-    args.addAll(described.options(CONF));
-    withCommand(args.toArray(String[]::new));
+        new ArrayList<>(Arrays.asList("cluster", "keep", "--rate=0", "--dir=/data/cluster"));
+    List<Path> files = described.files();
+    Function<Path, String> inside =
+        file -> "/tmp/like" + files.indexOf(file) + "/" + file.getFileName();
+    files.forEach(
+        file -> withCopyFileToContainer(MountableFile.forHostPath(file), inside.apply(file)));
+    args.addAll(described.options(CONF, inside));
+    withCommand(args.toArray(new String[0]));
     withCopyToContainer(Transferable.of(described.propertyFile()), CONF);
     withEnv("ORDEAL_PORTS_FILE", PORTS_FILE);
     addExposedPorts(IntStream.rangeClosed(PAGE_PORT, LAST_PORT).toArray());
@@ -97,11 +108,11 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
         .withInit(true)
         .withDevices(new Device("rwm", "/dev/fuse", "/dev/fuse"))
         .withCapAdd(Capability.SYS_ADMIN)
-        .withSecurityOpts(List.of("apparmor=unconfined"))
+        .withSecurityOpts(Arrays.asList("apparmor=unconfined"))
         .withPortBindings(
             getExposedPorts().stream()
                 .map(port -> new PortBinding(Ports.Binding.bindIp(host), ExposedPort.tcp(port)))
-                .toList());
+                .collect(Collectors.toList()));
   }
 
   /**
@@ -119,11 +130,12 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
       super.start();
     } catch (NotFoundException e) {
       throw new IllegalStateException(
-          "Docker has no image %s. Run the install.sh of Ordeal's release with ORDEAL_INSTALL=image, or name a copy in your registry in the system property ordeal.image."
-              .formatted(image),
+          "Docker has no image "
+              + image
+              + ". Run the install.sh of Ordeal's release with ORDEAL_INSTALL=image, or name a copy in your registry in the system property ordeal.image.",
           e);
     } catch (ContainerLaunchException e) {
-      throw new IllegalStateException("The cluster did not start. " + output.toString().strip(), e);
+      throw new IllegalStateException("The cluster did not start. " + output.toString().trim(), e);
     }
   }
 
@@ -179,7 +191,9 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
   protected void containerIsStopped(InspectContainerResponse container) {
     cluster = null;
     try {
-      Files.writeString(AnnotationSpec.clusterDirectory().resolve("cluster.log"), output);
+      Files.write(
+          AnnotationSpec.clusterDirectory().resolve("cluster.log"),
+          output.toString().getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException("The container's output could not be kept", e);
     }

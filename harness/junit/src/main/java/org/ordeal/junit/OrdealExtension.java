@@ -2,7 +2,7 @@ package org.ordeal.junit;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -52,9 +52,9 @@ public final class OrdealExtension
    */
   private static ExtensionContext owner(ExtensionContext context) {
     ExtensionContext owner = context;
-    if (annotated(context.getElement()).isEmpty()) {
+    if (!annotated(context.getElement()).isPresent()) {
       while (owner.getElement().filter(Method.class::isInstance).isPresent()) {
-        owner = owner.getParent().orElseThrow();
+        owner = owner.getParent().get();
       }
     }
     return owner;
@@ -79,8 +79,8 @@ public final class OrdealExtension
   }
 
   private static Cluster declared(ExtensionContext context) {
-    return annotated(context.getElement())
-        .or(() -> annotated(context.getTestClass()))
+    Optional<Cluster> own = annotated(context.getElement());
+    return (own.isPresent() ? own : annotated(context.getTestClass()))
         .orElseThrow(
             () ->
                 new ParameterResolutionException(
@@ -91,7 +91,7 @@ public final class OrdealExtension
   public void beforeEach(ExtensionContext context) {
     Method test = context.getRequiredTestMethod();
     if (test.isAnnotationPresent(Faults.class)
-        && !List.of(test.getParameterTypes()).contains(TestRun.class)) {
+        && !Arrays.asList(test.getParameterTypes()).contains(TestRun.class)) {
       throw new ExtensionConfigurationException(
           "@Faults injects nothing without a parameter TestRun. To break a TestCluster, call its methods.");
     }

@@ -2,23 +2,27 @@ package org.ordeal.junit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ordeal.launcher.Installation;
 
 /**
  * A running cluster that a test uses with its own clients, and breaks. Thread-safe.
@@ -34,7 +38,6 @@ public final class TestCluster implements AutoCloseable {
   private static final long STOP_MILLIS = 60_000;
 
   private final ObjectMapper json = new ObjectMapper();
-  private final HttpClient http = HttpClient.newHttpClient();
   private final List<String> faults = new CopyOnWriteArrayList<>();
   private final JsonNode addresses;
   private final Runnable stop;
@@ -58,22 +61,30 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Starts a cluster on this machine, which ends with this JVM at the latest. */
-  static TestCluster start(Harness harness, ClusterBuilder cluster) {
+  static TestCluster start(Installation ordeal, ClusterBuilder cluster) {
     try {
       Path directory = AnnotationSpec.clusterDirectory();
       Path log = directory.resolve("cluster.log");
-      List<String> args = new ArrayList<>(List.of("cluster", "keep", "--attached", "--rate=0"));
+      List<String> args =
+          new ArrayList<>(Arrays.asList("cluster", "keep", "--attached", "--rate=0"));
       args.add("--dir=" + directory);
-      Path conf = Files.writeString(directory.resolve("properties.args"), cluster.propertyFile());
-      args.addAll(cluster.options(conf.toString()));
-      Process keeper = harness.start(args, ProcessBuilder.Redirect.to(log.toFile()));
       Path ready = directory.resolve("cluster.json");
-      while (keeper.isAlive() && !Files.exists(ready)) {
-        awaitExit(keeper, LOOK_MILLIS);
+      Path conf = cluster.writePropertyFile();
+      Process keeper;
+      try {
+        args.addAll(cluster.options(conf.toString(), Path::toString));
+        // Its standard input stays open as long as this JVM lives.
+        keeper = ordeal.command(args).redirectOutput(log.toFile()).start();
+        while (keeper.isAlive() && !Files.exists(ready)) {
+          awaitExit(keeper, LOOK_MILLIS);
+        }
+      } finally {
+        Files.delete(conf);
       }
       if (!keeper.isAlive()) {
         throw new IllegalStateException(
-            "The cluster did not start. " + Files.readString(log).strip());
+            "The cluster did not start. "
+                + new String(Files.readAllBytes(log), StandardCharsets.UTF_8).trim());
       }
       return new TestCluster(new ObjectMapper().readTree(ready.toFile()), () -> stop(keeper));
     } catch (IOException e) {
@@ -131,7 +142,8 @@ public final class TestCluster implements AutoCloseable {
    * @param attributes such as {@code +message.type=FIFO}; empty for none
    */
   public void createTopic(String topic, int queues, String attributes) {
-    command("topic", Map.of("topic", topic, "queues", queues, "attributes", attributes));
+    command(
+        "topic", body().put("topic", topic).put("queues", queues).put("attributes", attributes));
   }
 
   /**
@@ -140,7 +152,7 @@ public final class TestCluster implements AutoCloseable {
    * to 30 s: call {@code setPollNameServerInterval(1000)} on it.
    */
   public void awaitLeader() {
-    command("leaders", Map.of());
+    command("leaders", body());
   }
 
   /** Returns the address of a page that shows the cluster live. */
@@ -183,13 +195,13 @@ public final class TestCluster implements AutoCloseable {
         aims.add(word);
       }
     }
-    command("inject", Map.of("fault", aims.toString() + settings));
-    faults.add((fault + " " + String.join(" ", args)).strip());
+    command("inject", body().put("fault", aims.toString() + settings));
+    faults.add((fault + " " + String.join(" ", args)).trim());
   }
 
   /** Heals every fault, and waits until all nodes are back. */
   public void heal() {
-    command("heal", Map.of());
+    command("heal", body());
   }
 
   /**
@@ -199,7 +211,7 @@ public final class TestCluster implements AutoCloseable {
   public void reset() {
     heal();
     faults.clear();
-    command("forget", Map.of());
+    command("forget", body());
   }
 
   /**
@@ -208,12 +220,15 @@ public final class TestCluster implements AutoCloseable {
    * @return texts in UTF-8, in the order of their offsets for each queue
    */
   public List<String> messages(String topic) {
-    return command("messages", Map.of("topic", topic)).path("messages").findParents("body").stream()
-        .map(TestCluster::body)
-        .toList();
+    return command("messages", body().put("topic", topic))
+        .path("messages")
+        .findParents("body")
+        .stream()
+        .map(TestCluster::text)
+        .collect(Collectors.toList());
   }
 
-  private static String body(JsonNode message) {
+  private static String text(JsonNode message) {
     return new String(
         Base64.getDecoder().decode(message.path("body").asText()), StandardCharsets.UTF_8);
   }
@@ -249,7 +264,7 @@ public final class TestCluster implements AutoCloseable {
   private void check(String topic, String group, String... counts) {
     heal();
     awaitLeader();
-    JsonNode answer = command("check", Map.of("topic", topic, "group", group));
+    JsonNode answer = command("check", body().put("topic", topic).put("group", group));
     JsonNode program = answer.path("program");
     program.path("warnings").forEach(one -> System.err.println("warning: " + one.asText()));
     boolean absent = !group.isEmpty() && program.findValuesAsText("reader").contains("");
@@ -261,30 +276,49 @@ public final class TestCluster implements AutoCloseable {
                 name -> program.findParents("reader").stream().map(flow -> flow.required(name)))
             .anyMatch(count -> count.asLong() > 0)) {
       throw new AssertionError(
-          (faults.isEmpty() ? "" : "After %s: ".formatted(String.join(", ", faults)))
+          (faults.isEmpty() ? "" : "After " + String.join(", ", faults) + ": ")
               + answer.path("sentence").asText()
-              + (absent ? "\nNo member of %s has subscribed to the topic.".formatted(group) : ""));
+              + (absent ? "\nNo member of " + group + " has subscribed to the topic." : ""));
     }
   }
 
-  private JsonNode command(String name, Map<String, ?> command) {
+  private ObjectNode body() {
+    return json.createObjectNode();
+  }
+
+  private JsonNode post(String name, JsonNode body) throws IOException {
+    HttpURLConnection http =
+        (HttpURLConnection) page().resolve(name).toURL().openConnection(Proxy.NO_PROXY);
     try {
-      HttpRequest request =
-          HttpRequest.newBuilder(page().resolve(name))
-              .header("Content-Type", "application/json")
-              .POST(HttpRequest.BodyPublishers.ofString(json.writeValueAsString(command)))
-              .build();
-      JsonNode answer =
-          json.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+      byte[] bytes = json.writeValueAsBytes(body);
+      http.setRequestProperty("Content-Type", "application/json");
+      http.setDoOutput(true);
+      // Without it, a request that fails is sent again, and a fault might be injected twice.
+      http.setFixedLengthStreamingMode(bytes.length);
+      try (OutputStream out = http.getOutputStream()) {
+        out.write(bytes);
+      }
+      boolean refused = http.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
+      try (InputStream in =
+          refused && http.getErrorStream() != null
+              ? http.getErrorStream()
+              : http.getInputStream()) {
+        return json.readTree(in);
+      }
+    } finally {
+      http.disconnect();
+    }
+  }
+
+  private JsonNode command(String name, JsonNode body) {
+    try {
+      JsonNode answer = post(name, body);
       if (answer.path("exitCode").asInt(-1) != 0) {
         throw new IllegalStateException(answer.path("sentence").asText());
       }
       return answer;
     } catch (IOException e) {
       throw new IllegalStateException("The cluster's keeper did not carry out: " + name, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while the cluster carried out: " + name, e);
     }
   }
 
@@ -298,8 +332,7 @@ public final class TestCluster implements AutoCloseable {
     keeper.destroy();
     if (!awaitExit(keeper, STOP_MILLIS)) {
       throw new IllegalStateException(
-          "The process %d keeps a cluster and did not end within %d ms."
-              .formatted(keeper.pid(), STOP_MILLIS));
+          "The process that keeps a cluster did not end within " + STOP_MILLIS + " ms.");
     }
   }
 }

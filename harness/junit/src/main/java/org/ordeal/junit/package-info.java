@@ -1,5 +1,5 @@
 /**
- * Ordeal from a JUnit Jupiter test, on Java 17 and later.
+ * Ordeal from a JUnit Jupiter test, on Java 8 and later.
  *
  * <p>Annotate a test class with {@link org.ordeal.junit.Cluster} and let a test method take what it
  * needs as a parameter:

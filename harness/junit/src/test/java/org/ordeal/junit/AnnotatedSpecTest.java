@@ -2,13 +2,14 @@ package org.ordeal.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.SpecFile;
 
-/** The file that this module writes is the run that its annotations describe. */
+/** The file and the options that this module writes are the run that its annotations describe. */
 class AnnotatedSpecTest {
   interface Samples {
     @Cluster(
@@ -16,7 +17,7 @@ class AnnotatedSpecTest {
         topology = "SYNC_MASTER",
         flush = "async",
         nodes = 3,
-        properties = "inSyncReplicas = 2 ")
+        properties = "inSyncReplicas = 2")
     @Faults(
         value = "kill:leader,pause",
         workload = "log",
@@ -32,29 +33,34 @@ class AnnotatedSpecTest {
 
   @Test
   void shouldDescribeTheRun() throws Exception {
-    var method = Samples.class.getMethod("annotated");
-    Faults faults = method.getAnnotation(Faults.class);
+    Faults faults = Samples.class.getMethod("annotated").getAnnotation(Faults.class);
 
-    RunSpec spec =
-        SpecFile.parse(
-            "test",
-            AnnotationSpec.spec(method.getAnnotation(Cluster.class), faults),
-            SpecFile.defaults());
+    RunSpec spec = SpecFile.parse("test", AnnotationSpec.spec(faults), SpecFile.defaults());
 
     assertThat(spec.describe())
-        .isEqualTo(
-            "log on rocketmq:5.5.1, sync-master, async, {inSyncReplicas=2}, faults [kill:leader, pause], 60 s, seed 7");
-    assertThat(spec.cluster().nodes()).isEqualTo(3);
+        .startsWith("log on ")
+        .endsWith("faults [kill:leader, pause], 60 s, seed 7");
     assertThat(spec.load().shape()).isEqualTo(new LoadShape(null, 2, null, null));
     assertThat(spec.requirement()).isEqualTo(Requirement.KEEPS);
-    assertThat(AnnotationSpec.overrides(faults)).contains("--recovery=9s");
+    assertThat(AnnotationSpec.overrides(faults, "process")).contains("--recovery=9s");
+  }
+
+  @Test
+  void shouldDescribeTheCluster() throws Exception {
+    ClusterBuilder cluster =
+        new ClusterBuilder(Samples.class.getMethod("annotated").getAnnotation(Cluster.class));
+
+    assertThat(String.join(" ", cluster.options("file", Path::toString)))
+        .isEqualTo(
+            "--system=5.5.1 --topology=SYNC_MASTER --flush=async --groups=1 --nameservers=3 --nodes=3 @file");
+    assertThat(cluster.propertyFile()).isEqualTo("\"--property=inSyncReplicas=2\"\n");
   }
 
   @Test
   void shouldLayNoDefaultOverAFile() throws Exception {
-    assertThat(
-            AnnotationSpec.overrides(
-                Samples.class.getMethod("fromFile").getAnnotation(Faults.class)))
+    Faults faults = Samples.class.getMethod("fromFile").getAnnotation(Faults.class);
+
+    assertThat(AnnotationSpec.overrides(faults, ""))
         .noneMatch(option -> option.startsWith("--time"));
   }
 }

@@ -28,7 +28,7 @@ final class FakeRelease implements AutoCloseable {
       case "$*" in
         *ring*) echo "ordeal: There is no topology called 'ring'."; exit 64 ;;
         cluster*) cp "$home/cluster.json" "$dir/part"; mv "$dir/part" "$dir/cluster.json"; exec cat ;;
-        run*) cp "${2#--spec=}" "$home/spec.json"; echo "seed 1"; echo "report $home/report.html" ;;
+        run*) cp "${3#--spec=}" "$home/spec.json"; echo "seed 1"; echo "report $home/report.html" ;;
       esac
       """;
 

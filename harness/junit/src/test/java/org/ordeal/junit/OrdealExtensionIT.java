@@ -6,10 +6,10 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -19,13 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
-import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations;
-import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.holds.AckTable;
-import org.ordeal.history.messages.DeliveryFigures;
-import org.ordeal.history.messages.MessageExposure;
+import org.ordeal.launcher.Installation;
+import org.ordeal.model.store.FileTree;
 
 class OrdealExtensionIT {
 
@@ -198,7 +194,10 @@ class OrdealExtensionIT {
   @Test
   void shouldPassOnlyOnAPass() throws IOException {
     for (Verdict verdict : Verdict.values()) {
-      new ObjectMapper().writeValue(home.resolve("results.json").toFile(), results(verdict));
+      new ObjectMapper()
+          .writeValue(
+              home.resolve("results.json").toFile(),
+              Map.of("verdict", verdict, "reason", "because"));
 
       List<String> failures = failures(Runs.class);
 
@@ -208,33 +207,45 @@ class OrdealExtensionIT {
         assertThat(failures)
             .singleElement()
             .asString()
-            .contains(verdict + ": because", "report.html");
+            .contains(verdict.label() + ": because", "report.html");
       }
     }
-    assertThat(release.asked().getFirst()).startsWith("run --spec=").contains("--time=30s");
-    assertThat(home.resolve("spec.json")).content().contains("durability", "kill:leader", "async");
+    assertThat(release.asked().getFirst())
+        .startsWith("run ")
+        .contains("--time=30s", "--flush=async");
+    assertThat(home.resolve("spec.json")).content().contains("durability", "kill:leader");
   }
 
-  private static Results results(Verdict verdict) {
-    return new Results(
-        verdict,
-        verdict.exitCode(),
-        "because",
-        MessageCounts.of(Map.of()),
-        Obligations.NONE,
-        List.of(),
-        List.of(),
-        List.of(),
-        Map.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        AckTable.NONE,
-        MessageExposure.NONE,
-        DeliveryFigures.NONE,
-        List.of(),
-        Set.of());
+  @Cluster(like = "conf", nameServers = 1, properties = "secretKey=made-up")
+  static class IsLikeFiles {
+    @Test
+    void start(TestCluster cluster) {
+      cluster.heal();
+    }
+
+    @Test
+    @Faults("kill")
+    void run(TestRun run) {
+      assertThat(run.verdict()).isEqualTo("pass");
+    }
+  }
+
+  @Test
+  void shouldLayNoDefaultOverTheUsersFilesAndKeepNoPassword() throws IOException {
+    Files.writeString(home.resolve("results.json"), "{\"verdict\": \"pass\"}");
+
+    tests(IsLikeFiles.class).assertStatistics(counts -> counts.succeeded(2));
+
+    assertThat(release.asked())
+        .hasSize(2)
+        .allSatisfy(
+            command ->
+                assertThat(command)
+                    .contains("--like=" + Path.of("conf").toAbsolutePath(), "--nameservers=1")
+                    .doesNotContain("--topology", "--flush", "--system", "--groups"));
+    for (Path file : FileTree.files(home)) {
+      assertThat(file).content().doesNotContain("made-up");
+    }
   }
 
   @Test
@@ -242,7 +253,7 @@ class OrdealExtensionIT {
     assertThatThrownBy(() -> Harness.packed(null))
         .hasMessageContaining("ordeal-distribution")
         .hasMessageContaining("ORDEAL_HOME");
-    assertThatThrownBy(() -> Harness.at(empty.toString()))
+    assertThatThrownBy(() -> Installation.at(empty))
         .hasMessageContaining(empty + " is no release of Ordeal");
   }
 

@@ -207,6 +207,9 @@ public final class RunOptions {
             .withSeed(only.schedule() == null ? plain.seed() : only.schedule().seed());
       }
       whole = SpecFile.parse(file, document, SpecFile.defaults());
+      if (!document.has("cluster") && !document.has("system")) {
+        return whole;
+      }
     }
     if (!like.files.isEmpty()) {
       throw new UsageException(

@@ -1,5 +1,6 @@
 package org.ordeal.cluster.systems;
 
+import com.google.common.collect.Streams;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,9 +80,13 @@ public final class DistributionProvider implements SystemProvider {
    */
   public static SystemUnderTest release(String name, Path directory) {
     Path lib = directory.resolve("lib");
+    Path order = lib.resolve("classpath"); // written by the Maven plugin: a name on each line
     List<Path> jars;
     try (Stream<Path> files = Files.list(lib)) {
-      jars = files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+      jars =
+          Files.exists(order)
+              ? Files.readAllLines(order).stream().map(lib::resolve).toList()
+              : files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {
       throw new UsageException(
           "There is no unpacked release in %s: its folder lib/ could not be read (%s)."
@@ -96,7 +101,10 @@ public final class DistributionProvider implements SystemProvider {
     }
     Map<String, String> configuration = configuration(directory);
     Stream<Path> files =
-        Stream.concat(jars.stream(), configuration.keySet().stream().map(directory::resolve));
+        Streams.concat(
+            jars.stream(),
+            Stream.of(order).filter(Files::exists),
+            configuration.keySet().stream().map(directory::resolve));
     return new ApacheSystem(
         name, BrokerJvm.chosen().qualify(Digests.of(files.toList())), jars, configuration, null);
   }

@@ -1,6 +1,7 @@
 package org.ordeal.cluster.systems;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.resolution.DependencyResolutionException;
@@ -10,7 +11,7 @@ import org.ordeal.model.failure.EnvironmentException;
 /** Fetches Knossos, which is published on Clojars only, into the user's Maven repository. */
 public final class KnossosJars {
 
-  /** Environment variable with the address of a mirror of Clojars. */
+  /** Environment variable with an address of Clojars, which no mirror of Maven replaces. */
   private static final String REPOSITORY = "ORDEAL_CLOJARS_URL";
 
   /** Environment variable with folders and jars that have Knossos and its libraries. */
@@ -29,21 +30,31 @@ public final class KnossosJars {
    * @throws EnvironmentException if it cannot be fetched
    */
   public static String classPath(Consumer<String> progress) {
-    String given = System.getenv().getOrDefault(CLASS_PATH, "");
-    return given.isEmpty() ? fetch(System.getenv().getOrDefault(REPOSITORY, ""), progress) : given;
+    return classPath(System.getenv(), progress);
   }
 
-  /** Fetches from a mirror, or from Clojars itself if the address is empty. */
-  static String fetch(String mirror, Consumer<String> progress) {
-    String url = mirror.isEmpty() ? CLOJARS : mirror;
-    RemoteRepository clojars = new RemoteRepository.Builder("clojars", "default", url).build();
-    try (MavenCentral maven = new MavenCentral(progress, clojars)) {
+  static String classPath(Map<String, String> environment, Consumer<String> progress) {
+    String given = environment.getOrDefault(CLASS_PATH, "");
+    if (!given.isEmpty()) {
+      return given;
+    }
+    String mirror = environment.getOrDefault(REPOSITORY, "");
+    try (MavenRepositories maven = new MavenRepositories(MavenOptions.of(environment), progress)) {
+      if (mirror.isEmpty()) {
+        maven.add(clojars(CLOJARS));
+      } else {
+        maven.addUnmirrored(clojars(mirror));
+      }
       return Machine.classPath(maven.resolve(List.of(ARTIFACT)));
     } catch (DependencyResolutionException e) {
       throw new EnvironmentException(
-          "Knossos (%s) could not be fetched from %s: %s. Set %s to the address of a mirror, or %s to its jars."
-              .formatted(ARTIFACT, url, e.getMessage(), REPOSITORY, CLASS_PATH),
+          "Knossos could not be fetched. %s Only Clojars has it: add Clojars to your mirror, set %s to an address of Clojars, or set %s to the jars."
+              .formatted(MavenRepositories.reason(e), REPOSITORY, CLASS_PATH),
           e);
     }
+  }
+
+  private static RemoteRepository clojars(String url) {
+    return new RemoteRepository.Builder("clojars", "default", url).build();
   }
 }

@@ -49,7 +49,8 @@ public final class RocketmqProvider implements SystemProvider {
   @Override
   public List<String> known() {
     return Stream.of(
-            "4.4.0", "4.9.7", "5.1.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.4.0", "5.5.0", NEWEST)
+            "4.4.0", "4.9.7", "5.0.0", "5.1.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.4.0",
+            "5.5.0", NEWEST)
         .map(version -> scheme() + ":" + version)
         .toList();
   }
@@ -130,7 +131,8 @@ public final class RocketmqProvider implements SystemProvider {
             ? fetch(version, artifacts, progress)
             : FileCache.ofUser()
                 .answer(
-                    "jars of %s with %s".formatted(artifacts, MavenCentral.configuration()),
+                    "jars of %s with %s"
+                        .formatted(artifacts, MavenOptions.of(System.getenv()).fingerprint()),
                     RocketmqProvider::paths,
                     () -> fetch(version, artifacts, progress)));
   }
@@ -141,7 +143,8 @@ public final class RocketmqProvider implements SystemProvider {
 
   /** Returns the jars of a release, one on each line. */
   private String fetch(String version, List<String> artifacts, Consumer<String> progress) {
-    try (MavenCentral central = new MavenCentral(progress)) {
+    try (MavenRepositories central =
+        new MavenRepositories(MavenOptions.of(System.getenv()), progress)) {
       try {
         return central.resolve(artifacts).stream()
             .map(jar -> jar.toAbsolutePath().toString())
@@ -153,7 +156,7 @@ public final class RocketmqProvider implements SystemProvider {
   }
 
   private RuntimeException unresolved(
-      MavenCentral central, String version, DependencyResolutionException cause) {
+      MavenRepositories central, String version, DependencyResolutionException cause) {
     List<String> published;
     try {
       published = central.versions(GROUP + "rocketmq-broker");
@@ -162,12 +165,12 @@ public final class RocketmqProvider implements SystemProvider {
     }
     if (published.isEmpty() || published.contains(version)) {
       return new EnvironmentException(
-          "The jars of Apache RocketMQ %s could not be fetched. Name your own with --system image:apache/rocketmq:%1$s or dist:DIR, or test one of %s. %s"
-              .formatted(version, String.join(", ", known()), cause.getMessage()),
+          "The jars of Apache RocketMQ %s could not be fetched. %s Without a repository, name your own with --system dist:DIR or image:apache/rocketmq:%1$s."
+              .formatted(version, MavenRepositories.reason(cause)),
           cause);
     }
     return new UsageException(
-        "There is no Apache RocketMQ '%s' on Maven Central. It has %s."
+        "There is no Apache RocketMQ '%s' in your Maven repositories. They have %s."
             .formatted(version, String.join(", ", published)),
         cause);
   }

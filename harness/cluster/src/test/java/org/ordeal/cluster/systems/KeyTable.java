@@ -90,7 +90,8 @@ public final class KeyTable {
   }
 
   private static URLClassLoader jars(String version) throws DependencyResolutionException {
-    try (MavenCentral central = new MavenCentral(line -> {})) {
+    try (MavenRepositories central =
+        new MavenRepositories(MavenOptions.of(System.getenv()), line -> {})) {
       URL[] urls =
           central.resolve(artifacts(version)).stream().map(KeyTable::url).toArray(URL[]::new);
       return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());

@@ -1,4 +1,4 @@
-package org.ordeal.junit;
+package org.ordeal.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
@@ -27,32 +28,63 @@ class PackedReleaseIT {
     assertThat(tar.waitFor()).isZero();
     Path jar = parent.resolve("ordeal.jar");
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-      out.putNextEntry(new JarEntry(PackedRelease.RESOURCE.substring(1)));
+      out.putNextEntry(new JarEntry(PackedRelease.ARCHIVE.substring(1)));
       Files.copy(parent.resolve("ordeal.tar.gz"), out);
     }
-    return URI.create("jar:" + jar.toUri() + "!" + PackedRelease.RESOURCE).toURL();
+    return URI.create("jar:" + jar.toUri() + "!" + PackedRelease.ARCHIVE).toURL();
   }
 
   @Test
   void shouldUnpackOnceWithAProgramThatRuns() throws Exception {
     URL archive = jar("first", "a");
-    Path home = PackedRelease.unpack(archive, directory.resolve("cache"));
+    Path home = PackedRelease.unpack(archive, null, directory.resolve("cache"));
     Path program = home.resolve("ordeal");
     assertThat(program).hasContent("a").isExecutable();
 
     Files.writeString(program, "b");
 
-    assertThat(PackedRelease.unpack(archive, directory.resolve("cache"))).isEqualTo(home);
+    assertThat(PackedRelease.unpack(archive, null, directory.resolve("cache"))).isEqualTo(home);
     assertThat(program).hasContent("b");
   }
 
   @Test
   void shouldUnpackAnotherBuildBesideTheFirst() throws Exception {
     Path cache = directory.resolve("cache");
-    Path first = PackedRelease.unpack(jar("first", "a"), cache);
-    Path second = PackedRelease.unpack(jar("second", "b"), cache);
+    Path first = PackedRelease.unpack(jar("first", "a"), null, cache);
+    Path second = PackedRelease.unpack(jar("second", "b"), null, cache);
 
     assertThat(first.resolve("ordeal")).hasContent("a");
     assertThat(second.resolve("ordeal")).hasContent("b");
+  }
+
+  @Test
+  void shouldPutTheRuntimeIntoTheRelease() throws Exception {
+    Path cache = directory.resolve("cache");
+    URL archive = jar("release", "a");
+    Path bare = PackedRelease.unpack(archive, null, cache);
+
+    Path whole = PackedRelease.unpack(archive, jar("runtime", "java"), cache);
+
+    assertThat(bare.resolve("runtime")).doesNotExist();
+    assertThat(whole.resolve("runtime/ordeal")).hasContent("java");
+  }
+
+  @Test
+  void shouldDeleteOnlyReleasesThatNobodyUses() throws Exception {
+    Path cache = directory.resolve("cache");
+    URL used = jar("used", "a");
+    Path kept = PackedRelease.unpack(used, null, cache);
+    Path unused = PackedRelease.unpack(jar("unused", "b"), null, cache);
+    Path other = Files.createDirectory(cache.resolve("images"));
+    for (Path folder : new Path[] {kept, unused, other}) {
+      Files.setLastModifiedTime(folder, FileTime.fromMillis(0));
+    }
+
+    PackedRelease.unpack(used, null, cache);
+    PackedRelease.unpack(jar("new", "c"), null, cache);
+
+    assertThat(kept).exists();
+    assertThat(other).exists();
+    assertThat(unused).doesNotExist();
   }
 }

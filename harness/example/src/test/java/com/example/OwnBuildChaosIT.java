@@ -1,0 +1,208 @@
+package com.example;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Builds projects outside this checkout with Maven on JDK 8, which {@code JAVA_HOME_8_X64} names.
+ * They get the artifacts that were built here; with {@code -Dordeal.clone=URL}, those of a clone.
+ */
+class OwnBuildChaosIT {
+  private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
+  private static final String VERSION = "2.0.0";
+  private static final String JDK_8 = System.getenv().getOrDefault("JAVA_HOME_8_X64", "");
+
+  @TempDir static Path shared;
+  @TempDir Path project;
+
+  private record Build(int exitCode, String output) {
+    String errors() {
+      return String.join("\n", output.lines().filter(line -> line.contains("[ERROR]")).toList());
+    }
+  }
+
+  @BeforeAll
+  static void installOrdeal() throws Exception {
+    assumeThat(JDK_8).as("JAVA_HOME_8_X64 names no JDK 8").isNotEmpty();
+    // The user's repository lends its libraries, and gets nothing of Ordeal's.
+    Path users =
+        Path.of(
+            System.getProperty(
+                "localRepository", System.getProperty("user.home") + "/.m2/repository"));
+    link(users, shared.resolve("repository"), "org");
+    link(users.resolve("org"), shared.resolve("repository/org"), "ordeal");
+    String url = System.getProperty("ordeal.clone", "");
+    if (url.isEmpty()) {
+      install(".", "ordeal");
+      for (String module : List.of("bom", "launcher", "junit", "maven-plugin", "distribution")) {
+        install("harness/" + module, "ordeal-" + module);
+      }
+    } else {
+      assertPasses(run(shared, List.of("git", "clone", "--", url, "clone")));
+      assertPasses(maven(shared.resolve("clone"), "install", "-DskipTests"));
+    }
+  }
+
+  private static void link(Path from, Path to, String except) throws IOException {
+    Files.createDirectories(to);
+    try (Stream<Path> groups = Files.list(from)) {
+      for (Path group : groups.filter(one -> !one.endsWith(except)).toList()) {
+        Files.createSymbolicLink(to.resolve(group.getFileName()), group);
+      }
+    }
+  }
+
+  private static void install(String module, String artifact) throws IOException {
+    Path folder = shared.resolve("repository/org/ordeal").resolve(artifact).resolve(VERSION);
+    String name = artifact + "-" + VERSION;
+    Files.copy(
+        CHECKOUT.resolve(module).resolve("pom.xml"),
+        Files.createDirectories(folder).resolve(name + ".pom"));
+    for (String jar :
+        List.of(name + ".jar", name + "-linux-" + System.getProperty("os.arch") + ".jar")) {
+      Path built = CHECKOUT.resolve(module).resolve("target").resolve(jar);
+      if (Files.exists(built)) {
+        Files.createSymbolicLink(folder.resolve(jar), built);
+      }
+    }
+  }
+
+  @BeforeEach
+  void copyTheFork() throws Exception {
+    assertPasses(run(project, List.of("cp", "-r", CHECKOUT + "/harness/example/fork/.", ".")));
+  }
+
+  private static Build maven(Path folder, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp"));
+    command.add("-Dmaven.repo.local=" + shared.resolve("repository"));
+    command.addAll(List.of(arguments));
+    return run(folder, command);
+  }
+
+  private static Build run(Path folder, List<String> command) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    builder
+        .environment()
+        .keySet()
+        .removeIf(
+            name ->
+                name.matches(
+                    "MAVEN_(BASEDIR|PROJECTBASEDIR|CMD_LINE_ARGS)|ORDEAL_(JAVA_)?HOME|GITHUB_STEP_SUMMARY"));
+    builder.environment().put("JAVA_HOME", JDK_8);
+    builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1");
+    builder.environment().put("XDG_CACHE_HOME", shared.resolve("cache").toString());
+    builder.environment().put("ORDEAL_BUILD", "never"); // no training in the background
+    Process process = builder.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    System.out.println(output);
+    return new Build(process.waitFor(), output);
+  }
+
+  private static void assertPasses(Build build) {
+    assertThat(build.exitCode()).as(build.output()).isZero();
+  }
+
+  private Path report() {
+    return project.resolve("target/failsafe-reports/TEST-ordeal.xml");
+  }
+
+  @Test
+  void shouldOpenForTheReference() throws Exception {
+    assertPasses(maven(project, "verify", "-Dordeal.system=reference"));
+
+    assertThat(report()).content().contains("<testcase").doesNotContain("<failure", "<error");
+    assertThat(project.resolve("target/ordeal/index.html")).exists();
+  }
+
+  @Test
+  void shouldNameTheGuaranteeThatTheForkBreaksOnItsOwnJdk() throws Exception {
+    Build build =
+        maven(
+            project,
+            "verify",
+            "-DskipTests",
+            "-Dordeal.brokerJavaHome=" + JDK_8,
+            "-Dordeal.brokerJavaOptions=-XX:+UseG1GC");
+
+    assertThat(build.exitCode()).isOne();
+    assertThat(build.errors())
+        .contains("The gate is closed", "sync-flush-survives-power-loss", "lost");
+    assertThat(build.output()).doesNotContain("\tat ", "    at ");
+    assertThat(report()).content().contains("<failure");
+  }
+
+  @Test
+  void shouldAskForAPolicyAndThenWriteOne() throws Exception {
+    Path policy = project.resolve("ordeal-policy.yaml");
+    Files.delete(policy);
+
+    assertThat(maven(project, "verify").errors()).contains("mvn package ordeal:init");
+    assertThat(report()).content().contains("<error", "There is no policy");
+
+    assertPasses(maven(project, "package", "ordeal:init", "-Dordeal.topology=single"));
+    assertThat(policy).content().contains("single");
+  }
+
+  @Test
+  void shouldRunTheJunitExtensionWithTheUsersFiles() throws Exception {
+    String dependency =
+        "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s<scope>test</scope></dependency>";
+    String platform = "<classifier>linux-%s</classifier>".formatted(System.getProperty("os.arch"));
+    Path pom = project.resolve("pom.xml");
+    Files.writeString(
+        pom,
+        Files.readString(pom)
+            .replace(
+                "<dependencies>",
+                "<dependencies>"
+                    + dependency.formatted("org.junit.jupiter", "junit-jupiter", "5.10.2", "")
+                    + dependency.formatted("org.ordeal", "ordeal-junit", VERSION, "")
+                    + dependency.formatted("org.ordeal", "ordeal-distribution", VERSION, "")
+                    + dependency.formatted("org.ordeal", "ordeal-distribution", VERSION, platform))
+            .replace(
+                "<plugins>",
+                "<plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.2.5</version></plugin>"));
+    Files.writeString(
+        project.resolve("broker.conf"), "brokerName=shop\nbrokerId=0\nflushDiskType=SYNC_FLUSH\n");
+    Files.writeString(
+        Files.createDirectories(project.resolve("src/test/java")).resolve("OrdersTest.java"),
+        """
+        import org.junit.jupiter.api.*;
+        import org.ordeal.junit.*;
+
+        @Cluster(like = "broker.conf", system = "reference", nameServers = 1)
+        class OrdersTest {
+          @Test
+          void cluster(TestCluster cluster) {
+            cluster.createTopic("orders");
+            Assertions.assertEquals(0, cluster.messages("orders").size());
+            Exception refusal = Assertions.assertThrows(IllegalStateException.class, () -> cluster.kill("n1"));
+            Assertions.assertTrue(refusal.getMessage().contains("n1"), refusal.getMessage());
+          }
+
+          @Test
+          @Faults(workload = "durability", rate = 50, time = "5s")
+          void run(TestRun run) {
+            Assertions.assertNotEquals("fail", run.verdict());
+          }
+        }
+        """);
+
+    Build build = maven(project, "test");
+
+    assertPasses(build);
+    assertThat(build.output()).contains("Tests run: 2,", "single");
+  }
+}

@@ -1,0 +1,120 @@
+package org.ordeal.maven;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.inject.Inject;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.eclipse.aether.RepositorySystem;
+import org.jspecify.annotations.Nullable;
+
+/** Tests a build under faults, and fails unless it keeps the guarantees of its policy. */
+@Mojo(
+    name = "gate",
+    defaultPhase = LifecyclePhase.VERIFY,
+    requiresDependencyResolution = ResolutionScope.RUNTIME,
+    threadSafe = true)
+@SuppressWarnings("NullAway.Init") // Maven sets the parameters.
+public final class GateMojo extends PolicyMojo {
+
+  /** The exit code of a gate that has decided, and is closed. */
+  private static final int CLOSED = 1;
+
+  /** An earlier release, such as {@code rocketmq:5.5.1}. Its failures do not close the gate. */
+  @Parameter(property = "ordeal.baseline")
+  private @Nullable String baseline;
+
+  /** A part of the policy, as {@code ordeal gate --only} takes it. */
+  @Parameter(property = "ordeal.only")
+  private @Nullable String only;
+
+  /** Goes on after the first failure. */
+  @Parameter(property = "ordeal.keepGoing", defaultValue = "false")
+  private boolean keepGoing;
+
+  /** Folder for the page and the runs. Results of the same build that it has already count. */
+  @Parameter(property = "ordeal.store", defaultValue = "${project.build.directory}/ordeal")
+  private File store;
+
+  /** Folder for {@code TEST-ordeal.xml}. */
+  @Parameter(defaultValue = "${project.build.directory}/failsafe-reports")
+  private File reportsDirectory;
+
+  /** A Markdown file to which the summary is appended. Default: that of a job on GitHub. */
+  @Parameter(property = "ordeal.summary", defaultValue = "${env.GITHUB_STEP_SUMMARY}")
+  private @Nullable String summary;
+
+  /** Creates the goal. */
+  @Inject
+  public GateMojo(RepositorySystem resolver) {
+    super(resolver);
+  }
+
+  @Override
+  void run() throws IOException, MojoFailureException {
+    Path published = Files.createDirectories(reportsDirectory.toPath()).resolve("TEST-ordeal.xml");
+    Path written = store.toPath().resolve("junit.xml");
+    // No pass of an earlier build may survive, even if Maven is killed.
+    GateReport.writeUntested(published, "The gate has not finished.");
+    Files.deleteIfExists(written);
+    CommandResult result;
+    try {
+      result = ordeal(arguments());
+    } catch (MojoFailureException notStarted) {
+      GateReport.writeUntested(published, String.valueOf(notStarted.getMessage()));
+      throw notStarted;
+    }
+    decide(result, written, published);
+  }
+
+  private List<String> arguments() throws IOException, MojoFailureException {
+    if (!Files.exists(policyFile())) {
+      throw new MojoFailureException(
+          "There is no policy " + policyFile() + ". 'mvn package ordeal:init' writes a first one.");
+    }
+    List<String> arguments = new ArrayList<>(Arrays.asList("gate", "--run"));
+    add(arguments, "--system", system());
+    add(arguments, "--policy", policy);
+    add(arguments, "--store", store.getPath());
+    add(arguments, "--baseline", baseline);
+    add(arguments, "--only", only);
+    add(arguments, "--summary", summary);
+    if (keepGoing) {
+      arguments.add("--keep-going");
+    }
+    return arguments;
+  }
+
+  /** Publishes the report, and fails unless both it and the exit code say that the gate is open. */
+  private void decide(CommandResult result, Path written, Path published)
+      throws IOException, MojoFailureException {
+    GateReport report = Files.exists(written) ? GateReport.read(written) : null;
+    if (report == null || report.passed() != (result.exitCode() == 0)) {
+      String reason =
+          result.exitCode() == 0
+              ? "Ordeal has left no passed test in " + written + "."
+              : result.error();
+      GateReport.writeUntested(published, reason);
+      throw new MojoFailureException("The gate is closed. " + reason);
+    }
+    Files.copy(written, published, StandardCopyOption.REPLACE_EXISTING);
+    getLog().info(report.counts());
+    if (result.exitCode() != 0) {
+      throw new MojoFailureException(
+          (result.exitCode() == CLOSED
+                  ? "The gate is closed.\n" + report.problems()
+                  : "The gate is closed. " + result.error() + "\n")
+              + "See "
+              + written.resolveSibling("index.html"));
+    }
+  }
+}

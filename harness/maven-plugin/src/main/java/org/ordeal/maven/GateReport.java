@@ -1,0 +1,98 @@
+package org.ordeal.maven;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** The JUnit XML of a gate. */
+final class GateReport {
+  private static final int MAX_LISTED = 10;
+
+  private final int tests;
+  private final int skipped;
+  private final List<String> failures;
+  private final List<String> errors;
+
+  private GateReport(Document xml) {
+    tests = xml.getElementsByTagName("testcase").getLength();
+    skipped = xml.getElementsByTagName("skipped").getLength();
+    failures = messages(xml.getElementsByTagName("failure"));
+    errors = messages(xml.getElementsByTagName("error"));
+  }
+
+  static GateReport read(Path file) throws IOException {
+    try {
+      return new GateReport(
+          DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile()));
+    } catch (ParserConfigurationException | SAXException e) {
+      throw new IOException(file + " is no JUnit XML: " + e.getMessage(), e);
+    }
+  }
+
+  private static List<String> messages(NodeList problems) {
+    List<String> messages = new ArrayList<>();
+    for (int i = 0; i < problems.getLength(); i++) {
+      Element problem = (Element) problems.item(i);
+      Element test = (Element) problem.getParentNode();
+      messages.add(test.getAttribute("name") + ": " + problem.getAttribute("message"));
+    }
+    return messages;
+  }
+
+  /** Writes a report with one error, for a gate that has decided nothing. */
+  static void writeUntested(Path file, String reason) throws IOException {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out, "UTF-8");
+      xml.writeStartDocument("UTF-8", "1.0");
+      xml.writeStartElement("testsuite");
+      xml.writeAttribute("name", "ordeal");
+      xml.writeAttribute("tests", "1");
+      xml.writeAttribute("errors", "1");
+      xml.writeStartElement("testcase");
+      xml.writeAttribute("classname", "ordeal");
+      xml.writeAttribute("name", "gate");
+      xml.writeEmptyElement("error");
+      xml.writeAttribute("message", reason.replaceAll("\\p{Cntrl}", " "));
+      xml.writeEndDocument();
+      xml.close();
+    } catch (XMLStreamException e) {
+      throw new IOException(file + " could not be written: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether a test has run, and none has a failure or an error. */
+  boolean passed() {
+    return tests > skipped && failures.isEmpty() && errors.isEmpty();
+  }
+
+  /** Returns the counts in the words of Surefire and Failsafe. */
+  String counts() {
+    return String.format(
+        "Tests run: %s, Failures: %s, Errors: %s, Skipped: %s",
+        tests, failures.size(), errors.size(), skipped);
+  }
+
+  /** Returns a line for each of the first problems; broken guarantees come first. */
+  String problems() {
+    List<String> all = new ArrayList<>(failures);
+    all.addAll(errors);
+    StringBuilder lines = new StringBuilder();
+    all.stream().limit(MAX_LISTED).forEach(one -> lines.append("  ").append(one).append('\n'));
+    if (all.size() > MAX_LISTED) {
+      lines.append("  and ").append(all.size() - MAX_LISTED).append(" more\n");
+    }
+    return lines.toString();
+  }
+}
