@@ -1,5 +1,5 @@
 name: Ordeal gate
-description: Tests a RocketMQ broker under faults, and decides by a policy whether it may be released.
+description: Tests a RocketMQ broker under faults, and decides by a policy whether it may be released. For a build without Ordeal's Maven plugin.
 inputs:
   system:
     description: What to test, such as dist:DIR, rocketmq:VERSION or image:REF.
@@ -31,6 +31,12 @@ inputs:
 runs:
   using: composite
   steps:
+    - uses: actions/cache@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+      if: inputs.shard == ''
+      with:
+        path: ${{ inputs.store }}/gate-baseline
+        key: ordeal-baseline-${{ inputs.baseline }}-${{ github.job }}-${{ github.run_id }}
+        restore-keys: ordeal-baseline-${{ inputs.baseline }}-
     # No setup-java: it would replace the job's JDK and settings.xml. The launcher finds the runner's JDK 25.
     - shell: bash
       env:
@@ -67,3 +73,9 @@ runs:
           ${{ inputs.store }}/**/report.html
           ${{ inputs.store }}/**/run.json
           ${{ inputs.store }}/**/results.json
+    - name: Keep the brokers' files out of the cache
+      if: inputs.shard == ''
+      shell: bash
+      env:
+        RESULTS: ${{ inputs.store }}/gate-baseline
+      run: '[ ! -d "$RESULTS" ] || find "$RESULTS" -name nodes -prune -exec rm -rf {} +'

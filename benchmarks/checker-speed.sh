@@ -18,7 +18,7 @@ classpath+="$(IFS=:; printf '%s' "${lib[*]}")"
 
 # One collector thread: the histories are decided faster than more threads could be started.
 java() {
-  "$jdk/bin/java" -Xmx2g -XX:+UseSerialGC -cp "$classpath" "org.ordeal.checks.linearizability.$@"
+  "$jdk/bin/java" -Xmx2g -XX:+UseSerialGC -cp "$classpath" "org.ordeal.checks.linearizability.$1" "${@:2}"
 }
 
 echo "== Ordeal, histories with known verdicts ($rounds rounds)"

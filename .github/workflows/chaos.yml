@@ -38,6 +38,23 @@ jobs:
             target/ordeal
             !target/ordeal/**/nodes/*/store/**
 
+  # As a user has it: no root, the newest Docker Engine, and AppArmor around fusermount3.
+  newest-ubuntu:
+    runs-on: ubuntu-26.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with: { distribution: temurin, java-version: "25", cache: maven }
+      - run: .ci/run verify chaos
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
+        if: failure()
+        with:
+          name: newest-ubuntu
+          path: |
+            target/ordeal
+            !target/ordeal/**/nodes/*/store/**
+
   shards:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     needs: build
@@ -122,6 +139,19 @@ jobs:
             store/detection
             !store/detection/rocketmq/**
             !store/**/nodes/*/store/**
+
+  own-build:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with: { distribution: temurin, java-version: "25", cache: maven }
+      - name: A project on JDK 8 takes the plugin from a clone
+        run: >-
+          mvn -B verify -Pintegration -DskipUnitTests -DskipGeneratedTests -pl harness/example -am
+          -Dit.test=OwnBuildChaosIT -Dfailsafe.failIfNoSpecifiedTests=false -Dordeal.clone="file://$PWD"
 
   knossos:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

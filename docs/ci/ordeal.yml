@@ -1,32 +1,24 @@
-# Copy this to .github/workflows/ of your broker's repository: it tests the broker with Ordeal every
-# night and on demand, and gates on the result.
+# For a broker whose pom has Ordeal's plugin: docs/how-to/chaos.md. Copy this to .github/workflows/.
 name: ordeal
-on:
-  schedule:
-    - cron: "17 2 * * *"
-  workflow_dispatch:
+on: [push, pull_request]
 permissions:
   contents: read
 jobs:
-  ordeal:
+  gate:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
-      # Build your broker here. Apache's build puts its version into the names of two folders.
-      - run: mvn -B -Prelease-all -DskipTests clean install # with the JDK that your broker needs
-      - run: ln -sfnT distribution/target/rocketmq-*/rocketmq-*/ candidate
-      # Replace OWNER by the GitHub user or organization that has your copy of Ordeal:
-      # for https://github.com/acme/ordeal, write acme/ordeal@main. A commit hash in place of main pins the version.
-      - uses: OWNER/ordeal@main
+      # Leave this step out if your Maven repository has Ordeal. Otherwise, replace URL by that of your copy.
+      - run: git clone --depth 1 URL "$RUNNER_TEMP/ordeal" && mvn -B -f "$RUNNER_TEMP/ordeal" install -DskipTests
+      - uses: actions/cache@v4 # the results of the baseline serve every later build
         with:
-          system: dist:candidate # your build, unpacked
-          baseline: rocketmq:5.5.1 # your last release
-          only: "*" # with the nightly rules; stage-1 takes a few minutes, for pull requests
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with:
-          name: ordeal
-          path: |
-            ordeal-store
-            !ordeal-store/**/nodes/*/store/**
+          path: ordeal-store/gate-baseline
+          key: ordeal-baseline-${{ github.run_id }}
+          restore-keys: ordeal-baseline-
+      - run: mvn -B verify -Dordeal.store="$PWD/ordeal-store"
+      - if: always()
+        run: find ordeal-store -path '*/nodes/*/store' -prune -exec rm -rf {} + # the brokers' files are large
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with: { name: ordeal, path: ordeal-store }

@@ -35,7 +35,7 @@ class OwnBuildChaosIT {
 
   @BeforeAll
   static void installOrdeal() throws Exception {
-    assumeThat(JDK_8).as("JAVA_HOME_8_X64 names no JDK 8").isNotEmpty();
+    assumeThat(Path.of(JDK_8, "bin", "javac")).as("JAVA_HOME_8_X64 names no JDK 8").exists();
     // The user's repository lends its libraries, and gets nothing of Ordeal's.
     Path users =
         Path.of(

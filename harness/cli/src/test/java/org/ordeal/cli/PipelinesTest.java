@@ -26,7 +26,7 @@ class PipelinesTest {
   /** Stand-ins for the programs of the steps. Like Ordeal, the first one writes to its store. */
   private static final String CHECKOUT =
       """
-      mkdir -p bin release checkout/store/src checkout/distribution/target/rocketmq-1/rocketmq-1
+      mkdir -p bin release checkout/store/src
       cat >release/ordeal <<'END'
       #!/bin/sh
       [ "$1" = gate ] || exit 0
@@ -35,9 +35,9 @@ class PipelinesTest {
       mkdir -p "$store" && touch "$store/junit.xml"
       END
       echo '#!/bin/sh' >bin/mvn
-      printf '#!/bin/sh\\ntar -cz -C "%s" release\\n' "$PWD" >bin/curl
       chmod +x bin/* release/ordeal
       cp release/ordeal checkout
+      mkdir -p checkout/ordeal-store/gate-baseline && touch checkout/ordeal-store/stale
       touch checkout/store/pom.xml checkout/store/src/CommitLog.java
       """;
 
@@ -55,7 +55,6 @@ class PipelinesTest {
     matches("(\\w+) = \"\\$\\{params\\.(\\w+)}\"", pipeline)
         .forEach(found -> environment.put(found.group(1), defaults.get(found.group(2))));
     environment.put("SHARD", "1");
-    environment.put("WORKSPACE_TMP", directory.resolve("tmp").toString());
     environment.put("PATH", directory.resolve("bin") + ":/usr/bin:/bin");
     shell(CHECKOUT, directory, Map.of());
     Path checkout = directory.resolve("checkout");
@@ -66,6 +65,8 @@ class PipelinesTest {
     }
 
     assertThat(steps).isNotEmpty();
+    assertThat(defaults).as("nobody gives parameters to a first build").doesNotContainValue("");
+    assertThat(checkout.resolve("ordeal-store/stale")).doesNotExist();
     assertThat(checkout.resolve("store").toFile().list()).containsOnly("pom.xml", "src");
     assertThat(checkout.resolve("store/src/CommitLog.java")).exists();
     assertThat(checkout.resolve("ordeal")).isRegularFile();
@@ -83,7 +84,7 @@ class PipelinesTest {
 
     assertThat(matches("uses: ([^@]+)", action))
         .extracting(found -> found.group(1))
-        .containsOnly("actions/upload-artifact");
+        .containsOnly("actions/cache", "actions/upload-artifact");
     assertThat(action).doesNotContain("GITHUB_ENV", "GITHUB_PATH", ".m2");
   }
 
