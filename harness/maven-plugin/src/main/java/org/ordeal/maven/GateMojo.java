@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
     threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters.
 public final class GateMojo extends PolicyMojo {
-
-  /** The exit code of a gate that has decided, and is closed. */
-  private static final int CLOSED = 1;
 
   /** An earlier release, such as {@code rocketmq:5.5.1}. Its failures do not close the gate. */
   @Parameter(property = "ordeal.baseline")
@@ -73,7 +69,7 @@ public final class GateMojo extends PolicyMojo {
       GateReport.writeUntested(published, String.valueOf(notStarted.getMessage()));
       throw notStarted;
     }
-    decide(result, written, published);
+    getLog().info(GateReport.publish(result, written, published));
   }
 
   private List<String> arguments() throws IOException, MojoFailureException {
@@ -92,29 +88,5 @@ public final class GateMojo extends PolicyMojo {
       arguments.add("--keep-going");
     }
     return arguments;
-  }
-
-  /** Publishes the report, and fails unless both it and the exit code say that the gate is open. */
-  private void decide(CommandResult result, Path written, Path published)
-      throws IOException, MojoFailureException {
-    GateReport report = Files.exists(written) ? GateReport.read(written) : null;
-    if (report == null || report.passed() != (result.exitCode() == 0)) {
-      String reason =
-          result.exitCode() == 0
-              ? "Ordeal has left no passed test in " + written + "."
-              : result.error();
-      GateReport.writeUntested(published, reason);
-      throw new MojoFailureException("The gate is closed. " + reason);
-    }
-    Files.copy(written, published, StandardCopyOption.REPLACE_EXISTING);
-    getLog().info(report.counts());
-    if (result.exitCode() != 0) {
-      throw new MojoFailureException(
-          (result.exitCode() == CLOSED
-                  ? "The gate is closed.\n" + report.problems()
-                  : "The gate is closed. " + result.error() + "\n")
-              + "See "
-              + written.resolveSibling("index.html"));
-    }
   }
 }

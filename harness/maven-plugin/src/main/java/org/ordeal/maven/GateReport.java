@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -11,6 +12,7 @@ import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
+import org.apache.maven.plugin.MojoFailureException;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -19,6 +21,9 @@ import org.xml.sax.SAXException;
 /** The JUnit XML of a gate. */
 final class GateReport {
   private static final int MAX_LISTED = 10;
+
+  /** The exit code of a gate that has decided, and is closed. */
+  private static final int CLOSED = 1;
 
   private final int tests;
   private final int skipped;
@@ -30,6 +35,33 @@ final class GateReport {
     skipped = xml.getElementsByTagName("skipped").getLength();
     failures = messages(xml.getElementsByTagName("failure"));
     errors = messages(xml.getElementsByTagName("error"));
+  }
+
+  /**
+   * Copies the report that Ordeal has written to the place where CI servers look for it.
+   *
+   * @return the counts of an open gate
+   * @throws MojoFailureException unless both the report and the exit code say that it is open
+   */
+  static String publish(CommandResult result, Path written, Path published)
+      throws IOException, MojoFailureException {
+    GateReport report = Files.exists(written) ? read(written) : null;
+    if (report == null || report.passed() != (result.exitCode() == 0)) {
+      String reason =
+          result.exitCode() == 0
+              ? "Ordeal ended well, but " + written + " shows no pass."
+              : result.error();
+      writeUntested(published, reason);
+      throw new MojoFailureException("The gate is closed. " + reason);
+    }
+    Files.copy(written, published, StandardCopyOption.REPLACE_EXISTING);
+    if (result.exitCode() == 0) {
+      return report.counts();
+    }
+    String why =
+        result.exitCode() == CLOSED ? "\n" + report.problems() : " " + result.error() + "\n";
+    throw new MojoFailureException(
+        "The gate is closed." + why + "See " + written.resolveSibling("index.html"));
   }
 
   static GateReport read(Path file) throws IOException {
@@ -73,12 +105,12 @@ final class GateReport {
   }
 
   /** Returns whether a test has run, and none has a failure or an error. */
-  boolean passed() {
+  private boolean passed() {
     return tests > skipped && failures.isEmpty() && errors.isEmpty();
   }
 
   /** Returns the counts in the words of Surefire and Failsafe. */
-  String counts() {
+  private String counts() {
     return String.format(
         "Tests run: %s, Failures: %s, Errors: %s, Skipped: %s",
         tests, failures.size(), errors.size(), skipped);

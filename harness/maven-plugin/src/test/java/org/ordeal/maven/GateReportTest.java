@@ -1,0 +1,71 @@
+package org.ordeal.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.maven.plugin.MojoFailureException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The plugin's decision from Ordeal's exit code and its JUnit XML. */
+class GateReportTest {
+  private static final String PASSED = "<testcase name='sync'/>";
+  private static final String LOST = "<testcase name='sync'><failure message='4 lost'/></testcase>";
+
+  @TempDir Path store;
+
+  private Path published() {
+    return store.resolve("TEST-ordeal.xml");
+  }
+
+  private String publish(int exitCode, String error, String cases) throws Exception {
+    Path written =
+        Files.writeString(store.resolve("junit.xml"), "<testsuite>" + cases + "</testsuite>");
+    return GateReport.publish(new CommandResult(exitCode, error), written, published());
+  }
+
+  @Test
+  void shouldOpenIfExitCodeAndReportAgree() throws Exception {
+    assertThat(publish(0, "", PASSED))
+        .isEqualTo("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    assertThat(published()).hasSameTextualContentAs(store.resolve("junit.xml"));
+  }
+
+  @Test
+  void shouldNameBrokenGuaranteesBeforeUntestedOnes() {
+    String untested = "<testcase name='async'><error message='not run'/></testcase>";
+
+    assertThatThrownBy(() -> publish(1, "", untested.repeat(11) + LOST))
+        .isInstanceOf(MojoFailureException.class)
+        .hasMessageStartingWith("The gate is closed.\n  sync: 4 lost\n  async: not run")
+        .hasMessageEndingWith("  and 2 more\nSee " + store.resolve("index.html"));
+    assertThat(published()).content().contains("4 lost");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", LOST, "<testcase name='sync'><skipped/></testcase>"})
+  void shouldNotOpenByTheExitCodeAlone(String cases) {
+    assertThatThrownBy(() -> publish(0, "", cases)).isInstanceOf(MojoFailureException.class);
+    assertThat(published()).content().contains("<error");
+  }
+
+  @Test
+  void shouldNotPublishAPassIfOrdealHasFailed() throws IOException {
+    assertThatThrownBy(() -> publish(75, "No <FUSE> \u001b here.", PASSED))
+        .hasMessageContaining("No <FUSE>");
+    assertThat(GateReport.read(published()).problems()).contains("gate: No <FUSE>");
+  }
+
+  @Test
+  void shouldQuoteOrdealIfThereIsNoReport() {
+    CommandResult killed = new CommandResult(137, "");
+
+    assertThatThrownBy(() -> GateReport.publish(killed, store.resolve("junit.xml"), published()))
+        .hasMessageContaining("exit code 137");
+  }
+}
