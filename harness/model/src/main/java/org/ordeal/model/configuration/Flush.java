@@ -1,5 +1,6 @@
 package org.ordeal.model.configuration;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import org.ordeal.history.text.Labeled;
 
 /** Time at which a broker forces a message to its disk. */
@@ -12,6 +13,11 @@ public enum Flush implements Labeled {
   /** Returns the value of the property {@code flushDiskType}. */
   public String property() {
     return name() + "_FLUSH";
+  }
+
+  @JsonCreator
+  static Flush read(String text) {
+    return Values.flush(text);
   }
 
   @Override

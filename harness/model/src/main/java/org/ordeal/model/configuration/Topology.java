@@ -1,5 +1,6 @@
 package org.ordeal.model.configuration;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,11 @@ public enum Topology implements Labeled {
       case CONTROLLER -> Map.of("allAckInSyncStateSet", "true", "minInSyncReplicas", "2");
       case SINGLE, DLEDGER, ASYNC_MASTER -> Map.of();
     };
+  }
+
+  @JsonCreator
+  static Topology read(String text) {
+    return Values.topology(text);
   }
 
   @Override

@@ -1,13 +1,17 @@
 package org.ordeal.model.store;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
+import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
@@ -21,6 +25,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.ordeal.history.format.TextFiles;
+import org.ordeal.model.configuration.Values;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -41,8 +46,7 @@ public final class Documents {
           .addModule(
               new SimpleModule()
                   .addSerializer(Duration.class, new StdDelegatingSerializer(new ToMillis()))
-                  .addDeserializer(
-                      Duration.class, new StdDelegatingDeserializer<>(new FromMillis())))
+                  .addDeserializer(Duration.class, new FromMillis()))
           .build();
 
   /** For files that people write, in which an unknown field or a fraction is a mistake. */
@@ -157,10 +161,22 @@ public final class Documents {
     }
   }
 
-  private static final class FromMillis extends StdConverter<Long, Duration> {
+  /** Reads a number as milliseconds, and a text with a unit as an option does. */
+  private static final class FromMillis extends StdScalarDeserializer<Duration> {
+    FromMillis() {
+      super(Duration.class);
+    }
+
     @Override
-    public Duration convert(Long millis) {
-      return Duration.ofMillis(millis);
+    public Duration deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      if (!in.hasToken(JsonToken.VALUE_STRING) || in.getText().matches("\\d+")) {
+        return Duration.ofMillis(context.readValue(in, Long.class));
+      }
+      try {
+        return Values.duration(in.getText());
+      } catch (UsageException wrong) {
+        throw JsonMappingException.from(in, wrong.getMessage(), wrong);
+      }
     }
   }
 }
