@@ -1,5 +1,9 @@
 package org.ordeal.verdict;
 
+import org.ordeal.verdict.guarantee.Guarantees;
+import org.ordeal.model.run.Guarantee;
+import org.ordeal.history.GuaranteeStatus;
+import org.ordeal.history.GuaranteeKind;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.history.InconclusiveReason.Kind.DAMAGED_EVIDENCE;
@@ -75,7 +79,8 @@ final class AssessedRun {
   /** The results of the user's program, by round; none without a program. */
   private final List<RuledCheck> program;
 
-  private final Assessment assessment;
+  private final List<GuaranteeStatus> guarantees;
+private final Assessment assessment;
   private final List<FaultProof> proven;
 
   /**
@@ -105,6 +110,7 @@ final class AssessedRun {
             evidence.nodes(),
             FaultTimeline.of(history));
     causes = new Causes(history, recognizer, seen.accounts.violations());
+    guarantees = guarantees();
     Assessment ofFiles = assess();
     assessment = ofFiles.withFirst(damage.apply(ofFiles));
     // Some systems acknowledge early in every run, which says nothing about a fault.
@@ -112,6 +118,25 @@ final class AssessedRun {
         assessment.failures().stream()
             .filter(one -> one.known() == null || !one.isEarlyAcknowledgement());
     proven = seen.proofs.proven(harmful.toList(), seen.accounts.violations(), this::canProve);
+  }
+
+  private List<GuaranteeStatus> guarantees() {
+    RoundSpan whole = RoundSpan.whole(evidence);
+    return new TestedGuarantees(info, evidence, history, storedChecks(whole), seen.accounts.obligations(_ -> true), seen.proofs.unjudged(), exposure.during(whole)).list();
+  }
+
+  private Map<String, CheckResult> storedChecks(RoundSpan span) {
+    boolean whole = span.equals(RoundSpan.whole(evidence));
+        Map<String, CheckResult> checks = new HashMap<>();
+    seen.checks.forEach((name, check) -> checks.put(name, check.stored()));
+    program.stream()
+        .skip(whole ? 0 : rounds.indexOf(span))
+        .limit(whole ? program.size() : 1)
+        .map(RuledCheck::stored)
+        .max(Comparator.comparing(CheckResult::verdict))
+        .ifPresent(check -> checks.put(check.check(), check));
+
+    return checks;
   }
 
   private Assessment assess() {
@@ -134,6 +159,10 @@ final class AssessedRun {
         && gaps.isEmpty()
         && seen.accounts.obligations(_ -> true).count(ObligationState.VIOLATED) > 0) {
       gaps.add(new Gap(UNDECIDED_CHECK, "An obligation is violated, and no check failed."));
+    }
+    // Any other gap may be the reason why a guarantee was not tested, and may allow another try.
+    if (gaps.isEmpty()) {
+      gaps.addAll(TestedGuarantees.gaps(guarantees));
     }
     // Signatures read the counts of the run.
     if (!failures.isEmpty()) {
@@ -219,14 +248,6 @@ final class AssessedRun {
     Obligations obligations = seen.accounts.obligations(span::contains);
     MessageCounts messages = seen.accounts.messages(span::contains);
     boolean whole = span.equals(RoundSpan.whole(evidence));
-    Map<String, CheckResult> checks = new HashMap<>();
-    seen.checks.forEach((name, check) -> checks.put(name, check.stored()));
-    program.stream()
-        .skip(whole ? 0 : rounds.indexOf(span))
-        .limit(whole ? program.size() : 1)
-        .map(RuledCheck::stored)
-        .max(Comparator.comparing(CheckResult::verdict))
-        .ifPresent(check -> checks.put(check.check(), check));
     return new Results(
         part.verdict(),
         part.verdict().exitCode(),
@@ -239,8 +260,7 @@ final class AssessedRun {
             ? List.of()
             : Availability.of(whole ? history : history.range(span.fromNanos(), span.toNanos()))
                 .unavailability(),
-        checks,
-        span.faults(),
+        storedChecks(span), span.faults(),
         part.failures(),
         part.inconclusive(),
         evidence.notes(),
@@ -253,7 +273,7 @@ final class AssessedRun {
             .min(Comparator.comparing(one -> !one.hitLeader()))
             .map(one -> FaultTimeline.of(history).injectedNanos(span.faults().get(one.number())))
             .map(nanos -> PendingWork.at(history, nanos))
-            .orElse(Set.of()));
+            .orElse(Set.of()), guarantees);
   }
 
   private String reason(
@@ -276,7 +296,8 @@ final class AssessedRun {
       sentences.add("The load used Apache's gRPC client, through Apache's proxy.");
     }
     sentences.addAll(recognizer.logged(part.verdict() == Verdict.FAIL));
-    sentences.add(features());
+    sentences.add(part.verdict() == Verdict.PASS && whole ? untested() : "");
+sentences.add(features());
     sentences.add("System under test: %s.".formatted(info.traits().title()));
     if (part.failures().stream().anyMatch(one -> !one.unrecovered().isEmpty())) {
       sentences.addAll(evidence.nodes().reasons());
@@ -284,9 +305,22 @@ final class AssessedRun {
     return sentences.stream().filter(one -> !one.isEmpty()).collect(joining(" "));
   }
 
+  /** Names what a reader would take a pass to include, and this pass does not. */
+  private String untested() {
+    List<String> missing =
+        guarantees.stream()
+            .filter(one -> !one.tested())
+            .filter(one -> one.kind() == GuaranteeKind.SYNCED || one.kind() == GuaranteeKind.RESTART)
+            .map(one -> "%s (%s)".formatted(one.kind().describe(), one.reason()))
+            .toList();
+    return missing.isEmpty() ? "" : "Not tested: %s.".formatted(String.join("; ", missing));
+  }
+
   /** Says what the guarantee is, and what was waived. */
   private String waived() {
-    String guarantee = seen.waivers.guarantee().message();
+    boolean testedFlush = guarantees.stream().anyMatch(one -> one.kind() == GuaranteeKind.SYNCED && one.tested());
+    Guarantee given = seen.waivers.guarantee();
+    String guarantee = (testedFlush ? given : Guarantees.withoutSyncFlush(given)).message();
     var waived =
         seen.checks.values().stream()
             .filter(one -> !one.rulings().isEmpty())

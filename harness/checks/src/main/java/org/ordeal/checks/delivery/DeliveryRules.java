@@ -1,5 +1,7 @@
 package org.ordeal.checks.delivery;
 
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,24 @@ import org.ordeal.history.typed.Op.ResetOp;
 final class DeliveryRules {
   /** By how much two times may seem to differ: brokers count in milliseconds. */
   static final long TOLERANCE = DelayCheck.EARLY_TOLERANCE.toNanos();
+
+  /** A client that got no queues at its start asks again after this time. */
+  private static final long REBALANCE_INTERVAL = 20 * GroupModel.SECOND;
+
+  /** Time from a join to the first request of a client that records no rebalance. */
+  private static final long FIRST_REQUEST = 2 * GroupModel.SECOND;
+
+  private static final List<Disruption> DELAY_A_START = List.of(Disruption.UNRECOVERED, Disruption.ELECTION, Disruption.STARVED, Disruption.SEND_TIMEOUT);
+
+  /** The place at which a member that starts at the end of a queue began, relative to a message. */
+  private enum Start {
+    /** The group owes the message. */
+    BEFORE,
+    /** The member had joined, but a fault or a slow machine may have kept it from its queue. */
+    UNKNOWN,
+    /** The member came too late for the message. */
+    BEHIND
+  }
 
   /** The first deliveries from one queue. */
   private static final class QueueProgress {
@@ -172,17 +192,38 @@ final class DeliveryRules {
             || !(startedBehind(message) || wasResetPast(message)));
   }
 
-  /** With CONSUME_FROM_LAST_OFFSET, only the next delivery shows where a new member started. */
+  /** Returns whether a member that starts at the end of a queue can have started behind a message. */
   private boolean startedBehind(QueuedMessage message) {
-    long sent = message.send.startNanos();
+    return start(message) != Start.BEFORE;
+  }
+
+  /** Returns the most lenient start of any member. */
+  private Start start(QueuedMessage message) {
     return subscription.fromEnd()
-        && group.joins.stream()
-            .mapToLong(ConsumerStep::startNanos)
-            .anyMatch(
-                joined ->
-                    joined < sent
-                        ? queue(message).sent.subMap(joined, sent).isEmpty()
-                        : !wasPassedOver(message, joined));
+        ? group.joins.stream().map(join -> start(join, message)).max(Comparator.naturalOrder()).orElse(Start.BEFORE)
+        : Start.BEFORE;
+  }
+
+  private Start start(ConsumerStep join, QueuedMessage message) {
+    long joined = join.startNanos();
+    long sent = message.send.startNanos();
+    if (joined >= sent) {
+      return wasPassedOver(message, joined) ? Start.BEFORE : Start.BEHIND;
+    }
+    TreeMap<Long, Long> delivered = queue(message).sent;
+    if (!delivered.subMap(joined, sent).isEmpty()) {
+      return Start.BEFORE;
+    }
+    // A client asks for the ends of its queues when it is given the queues.
+    Long rebalance = group.rebalances.ceiling(joined);
+    long latest = join.endNanos() + REBALANCE_INTERVAL;
+    if (sent <= (rebalance == null ? join.endNanos() + FIRST_REQUEST : Math.min(rebalance, latest))) {
+      return Start.BEHIND;
+    }
+    // Until the first delivery, a fault can take the queue from a member that has stored no offset.
+    long shown = Objects.requireNonNullElse(delivered.ceilingKey(sent), model.now);
+    boolean calm = DELAY_A_START.stream().noneMatch(one -> model.faults.during(one).overlaps(joined, shown));
+    return calm && (rebalance != null || sent > latest) ? Start.BEFORE : Start.UNKNOWN;
   }
 
   /** A reset moves a lagging group past the messages that are older by the broker's clock. */
@@ -244,6 +285,9 @@ final class DeliveryRules {
     boolean owed = isOwed(message);
     if (owed && history.isComplete()) {
       checkFinished(message, delivery, history);
+    }
+    if (delivery == null && dead == null && isConsumable(message) && start(message) == Start.UNKNOWN) {
+      undecided = "Messages that were sent after %s had joined never came to it. It may have started too late.".formatted(name);
     }
     if (owed || delivery != null || dead != null) {
       anomalies.statuses().endDelivery(status);

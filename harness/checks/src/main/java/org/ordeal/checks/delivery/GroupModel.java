@@ -1,5 +1,7 @@
 package org.ordeal.checks.delivery;
 
+import org.ordeal.history.typed.Op.RebalanceOp;
+import java.util.TreeSet;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.util.ArrayList;
@@ -134,6 +136,9 @@ final class GroupModel {
     final Map<QueuedMessage, Delivery> deliveries = new LinkedHashMap<>();
 
     final List<ConsumerStep> joins = new ArrayList<>();
+
+    /** The times at which a member was given its queues, if its client records that. */
+    final TreeSet<Long> rebalances = new TreeSet<>();
 
     /** By the time of their completion. */
     final TreeMap<Long, ResetOp> resets = new TreeMap<>();
@@ -314,6 +319,8 @@ final class GroupModel {
 
     } else if (op instanceof LockOp lock && judged.test(ConsumerKind.ORDERLY)) {
       leases.end(lock);
+    } else if (named != null && op instanceof RebalanceOp) {
+      named.rebalances.add(op.endNanos());
     } else if (named != null && op instanceof DeadLetterOp dead) {
       deadLetter(named, dead);
     } else if (named != null

@@ -1,5 +1,7 @@
 package org.ordeal.cli.run;
 
+import org.ordeal.verdict.guarantee.Guarantees;
+import org.ordeal.model.run.Guarantee;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +123,8 @@ public final class RunCommand extends Subcommand {
     RunPlan plan = Testbed.planHere(spec);
     console.seed(plan.request().seed(), plan.traits());
     console.naming(spec.cluster().names());
-    console.paragraph("Testing: " + plan.guarantee().message());
+    Guarantee tested = plan.needs().disks() == null ? Guarantees.withoutSyncFlush(plan.guarantee()) : plan.guarantee();
+    console.paragraph("Testing: " + tested.message());
     Testbed testbed = console.testbed().showing(progress).noting(notes);
     Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());
     settings.putAll(testbed.system(spec).settings(plan.spec()));

@@ -1,5 +1,8 @@
 package org.ordeal.model.run;
 
+import org.ordeal.history.GuaranteeKind;
+import java.util.TreeSet;
+import java.util.Set;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
@@ -33,7 +36,8 @@ import org.ordeal.model.failure.UsageException;
  * @param requirement the losses that fail the run
  * @param seed of the schedule and the messages
  * @param rollout what an upgrade among the faults changes the servers to; null if they keep their
- *     files
+  *     files
+ * @param mustTest guarantees without a test of which the run is unknown, beside those of its workload
  */
 public record RunSpec(
     String system,
@@ -42,7 +46,31 @@ public record RunSpec(
     FaultSpec faults,
     Requirement requirement,
     long seed,
-    @JsonInclude(NON_NULL) @Nullable Rollout rollout) {
+    @JsonInclude(NON_NULL) @Nullable Rollout rollout,
+    Set<GuaranteeKind> mustTest) {
+
+  public RunSpec {
+    mustTest = Collections.unmodifiableSet(new TreeSet<>(Objects.requireNonNullElse(mustTest, Set.of())));
+  }
+
+  /** Creates a run that must test only the guarantees of its workload. */
+  public RunSpec(String system, Servers cluster, LoadSpec load, FaultSpec faults, Requirement requirement, long seed, @Nullable Rollout rollout) {
+    this(system, cluster, load, faults, requirement, seed, rollout, Set.of());
+  }
+
+  public RunSpec withMustTest(Set<GuaranteeKind> other) {
+    return new RunSpec(system, cluster, load, faults, requirement, seed, rollout, other);
+  }
+
+  /** Returns the same run, of which the user has stated the flush mode: SYNC_FLUSH must be tested. */
+  public RunSpec withStatedFlush() {
+    Set<GuaranteeKind> all = new TreeSet<>(mustTest);
+    all.remove(GuaranteeKind.SYNCED);
+    if (cluster.flush == Flush.SYNC && requirement != Requirement.NONE) {
+      all.add(GuaranteeKind.SYNCED);
+    }
+    return withMustTest(all);
+  }
 
   /**
    * The other side of a rolling change.
@@ -56,7 +84,7 @@ public record RunSpec(
   }
 
   public RunSpec withRollout(@Nullable Rollout other) {
-    return new RunSpec(system, cluster, load, faults, requirement, seed, other);
+    return new RunSpec(system, cluster, load, faults, requirement, seed, other, mustTest);
   }
 
   /** Returns the same run on the servers as its rollout leaves them. */
@@ -81,27 +109,27 @@ public record RunSpec(
   }
 
   public RunSpec withSystem(String other) {
-    return new RunSpec(other, cluster, load, faults, requirement, seed, rollout);
+    return new RunSpec(other, cluster, load, faults, requirement, seed, rollout, mustTest);
   }
 
   public RunSpec withCluster(Servers other) {
-    return new RunSpec(system, other, load, faults, requirement, seed, rollout);
+    return new RunSpec(system, other, load, faults, requirement, seed, rollout, mustTest);
   }
 
   public RunSpec withLoad(LoadSpec other) {
-    return new RunSpec(system, cluster, other, faults, requirement, seed, rollout);
+    return new RunSpec(system, cluster, other, faults, requirement, seed, rollout, mustTest);
   }
 
   public RunSpec withFaults(FaultSpec other) {
-    return new RunSpec(system, cluster, load, other, requirement, seed, rollout);
+    return new RunSpec(system, cluster, load, other, requirement, seed, rollout, mustTest);
   }
 
   public RunSpec withRequirement(Requirement other) {
-    return new RunSpec(system, cluster, load, faults, other, seed, rollout);
+    return new RunSpec(system, cluster, load, faults, other, seed, rollout, mustTest);
   }
 
   public RunSpec withSeed(long other) {
-    return new RunSpec(system, cluster, load, faults, requirement, other, rollout);
+    return new RunSpec(system, cluster, load, faults, requirement, other, rollout, mustTest);
   }
 
   /**

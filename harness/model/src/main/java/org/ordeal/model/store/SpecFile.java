@@ -39,7 +39,8 @@ public final class SpecFile {
 
   /**
    * Converts a specification that may omit fields. With a schedule or a script, the defaults
-   * change: no faults are generated, the pace is eager, and the seed is the schedule's.
+   * change: no faults are generated, the pace is eager, and the seed is the schedule's. A
+   * flush mode that the document states must be tested, unless it has a {@code mustTest} of its own.
    *
    * @param source names the document in messages
    * @param defaults gives the fields that are absent or null
@@ -48,7 +49,8 @@ public final class SpecFile {
   public static RunSpec parse(String source, ObjectNode document, RunSpec defaults) {
 
     RunSpec spec = Documents.strict(source, withDefaults(document, defaults), RunSpec.class);
-    return spec.withSystem(systemName(spec.system()));
+    boolean statesFlush = document.path("cluster").hasNonNull("flush") && !document.hasNonNull("mustTest");
+    return (statesFlush ? spec.withStatedFlush() : spec).withSystem(systemName(spec.system()));
   }
 
   /** Returns the full name of a system; a bare version means that release of Apache RocketMQ. */
@@ -105,7 +107,8 @@ public final class SpecFile {
    * nor the name of the system: one build has many names, and is identified by a digest of its own.
    */
   public static String digest(RunSpec spec) {
-    return Documents.digest(withoutSecrets(spec).withSystem(""));
+    ObjectNode tested = (ObjectNode) Documents.tree(withoutSecrets(spec).withSystem(""));
+    return Documents.digest(tested.without("mustTest")); // It changes nothing that a run does.
   }
 
   /** Returns a specification that may be stored or printed. */

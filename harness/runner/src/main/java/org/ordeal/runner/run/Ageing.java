@@ -1,5 +1,9 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.GuaranteeKind;
+import org.ordeal.history.CheckResult;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 
 import java.io.IOException;
@@ -43,7 +47,9 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
 
   private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(90);
 
-  /** Time for a follower to store the first probe. */
+  private static final String ADVICE = " To test a new store, add --property fileReservedTime=72.";
+
+/** Time for a follower to store the first probe. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Begins the logs with the messages that {@link #backdate} makes old. Call it before a probe. */
@@ -63,13 +69,12 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * <p>Syncs the queues of the old messages first, as the kernel would have done long ago. Else a
    * power loss takes entries that no broker can rebuild, because their messages have expired.
    *
+    * @return the files that have yet to expire, for {@link #awaitExpiry}
    * @throws IOException if the queues cannot be synced, or the files cannot be listed
    */
-  void backdate(RunFacts facts) throws IOException, InterruptedException {
+  Map<String, List<Path>> backdate(RunFacts facts) throws IOException, InterruptedException {
     if (plan.store().pastBytes(plan.configuration()) == 0
-        || plan.request().cluster().properties().containsKey(Configuration.RESERVED_HOURS)) {
-      return;
-    }
+        || plan.request().cluster().properties().containsKey(Configuration.RESERVED_HOURS)) { return Map.of(); }
     Map<String, List<Path>> old = new TreeMap<>();
     // Groups without an old file. One broker is enough: a new slave has only the last file.
     Set<String> young = new TreeSet<>(cluster.groups());
@@ -87,25 +92,57 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
             group -> group.equals(node.member().group()) && files.stream().anyMatch(this::age));
       }
     }
-    String advice = " To test a new store, add --property fileReservedTime=72.";
     if (!young.isEmpty()) {
       String text = "Ordeal could make no log file of %s old.".formatted(String.join(", ", young));
-      facts.addInconclusive(NOTHING_AT_STAKE, text + advice);
-    } else if (!expired(old) && plan.store().required()) {
+      facts.addInconclusive(NOTHING_AT_STAKE, text + ADVICE);
+      return Map.of();
+    }
+    old.values().removeIf(List::isEmpty);
+    old.values().forEach(log -> log.forEach(this::age));
+    if (!plan.store().required()) {
+      return old;
+    }
+    awaitExpiry(old, facts);
+    return Map.of();
+  }
+
+  /**
+   * Waits until files have expired, and records whether they did. A run that never saw that has not
+   * tested what expiry does to its messages.
+   *
+   * @param files those that were made old, by broker
+   */
+  void awaitExpiry(Map<String, List<Path>> files, RunFacts facts) throws InterruptedException {
+    Map<String, List<Path>> left = new TreeMap<>(files);
+    // The files of a replaced disk are gone too, but have not expired.
+    facts.faults().stream().filter(fault -> fault.tookEffect() && fault.traits().has(LOSES_DISK)).forEach(fault -> fault.nodes().forEach(left::remove));
+    if (left.isEmpty() || !facts.unrecovered().isEmpty()) {
+      return;
+    }
+    if (!expired(left)) {
       progress.log("waiting for old files to expire: Apache deletes none in its first minute");
-      if (!clock.poll(EXPIRY_TIMEOUT, () -> expired(old), done -> done)) {
-        String brokers = String.join(", ", old.keySet());
-        String text =
-            "No file of %s expired within %d s.".formatted(brokers, EXPIRY_TIMEOUT.toSeconds());
-        facts.addInconclusive(NOTHING_AT_STAKE, text + advice);
-      }
+    }
+    if (clock.poll(EXPIRY_TIMEOUT, () -> expired(left), done -> done)) {
+      String seen = "Brokers deleted the log files that Ordeal had made older than their retention.";
+      facts.proof(new CheckResult(GuaranteeKind.EXPIRY.label(), Verdict.PASS, seen, files.size(), 0, Map.of(), List.of(), Map.of()));
+    } else {
+      String brokers = String.join(", ", left.keySet());
+      String text = "No file of %s expired within %d s.".formatted(brokers, EXPIRY_TIMEOUT.toSeconds());
+      facts.addInconclusive(NOTHING_AT_STAKE, text + ADVICE);
     }
   }
 
   /** Ages the files, again after a late write, and removes each broker that has deleted some. */
   private boolean expired(Map<String, List<Path>> files) {
     files.values().forEach(log -> log.forEach(this::age));
-    files.values().removeIf(log -> log.stream().anyMatch(Files::notExists));
+    for (PlannedNode broker : plan.spec().members(NodeKind.BROKER)) {
+      if (files.getOrDefault(broker.name(), List.of()).stream().anyMatch(Files::notExists)) {
+        // Beside faults, one broker of a group will do: each restart delays the next deletion.
+        plan.spec().members(NodeKind.BROKER).stream()
+            .filter(one -> plan.store().required() ? one.equals(broker) : one.group().equals(broker.group()))
+            .forEach(one -> files.remove(one.name()));
+      }
+    }
     return files.isEmpty();
   }
 

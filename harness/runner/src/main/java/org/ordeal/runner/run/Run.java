@@ -391,7 +391,7 @@ public final class Run {
     if (!logsAreOnFaultDisks(cluster)) {
       return;
     }
-    ageing.backdate(facts);
+    Map<String, List<Path>> oldFiles = ageing.backdate(facts);
     ageing.writeBack();
     nemesis.prepare();
     Recovery recovery = new Recovery(cluster, fleet, journal, progress);
@@ -470,7 +470,8 @@ public final class Run {
                 "No broker was seen to take the place of a leader, so no fail-over was tested."));
       }
     }
-    reader.finalRead(recovery);
+    ageing.awaitExpiry(oldFiles, facts);
+reader.finalRead(recovery);
     if (!facts.unrecovered().isEmpty()) {
       facts.blameHarness(
           new FailureAnalysis(cluster, journal, HostDisk.of(run.path())).of(facts.unrecovered()));

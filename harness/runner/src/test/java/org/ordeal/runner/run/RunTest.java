@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.history.GuaranteeStatus;
+import org.ordeal.history.GuaranteeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -175,7 +177,7 @@ class RunTest {
   }
 
   @Test
-  void shouldAgeOnlyTheFilesBeforeThatOfTheFirstProbe() {
+  void shouldAgeOnlyTheFilesBeforeThatOfTheFirstProbeAndNotPassIfTheyStay() {
     List<Path> stores = new CopyOnWriteArrayList<>();
     Map<String, Long> modified = new ConcurrentHashMap<>();
     Progress progress =
@@ -190,10 +192,39 @@ class RunTest {
         runWithOldStore(
             one -> stores.add(Files.createFile(one.resolve("log0")).getParent()), progress);
 
-    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(results.reason()).contains("No file of n0, n1, n2 expired within 90 s.");
+    assertThat(results.tested(GuaranteeKind.EXPIRY)).isFalse();
     long lastMonth = System.currentTimeMillis() - Duration.ofDays(30).toMillis();
     assertThat(modified.get("log0")).isLessThan(lastMonth);
     assertThat(modified.get("log1")).isGreaterThan(lastMonth);
+  }
+
+  @Test
+  void shouldPassOnceItHasSeenFilesExpire() {
+    List<Path> old = new CopyOnWriteArrayList<>();
+    Progress deleting = line -> old.stream().limit(line.contains("expire") ? 1 : 0).forEach(file -> file.toFile().delete());
+
+    Results results = runWithOldStore(one -> old.add(Files.createFile(one.resolve("log0"))), deleting);
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
+    assertThat(results.tested(GuaranteeKind.EXPIRY)).isTrue();
+  }
+
+  @Test
+  void shouldPassWithoutFaultDisksOnlyIfNobodyStatedSyncFlush() {
+    RunSpec plain = request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, 20);
+
+    Results unstated = runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, plain, _ -> {}, new Interruption()).results();
+    Results stated = runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, plain.withStatedFlush(), _ -> {}, new Interruption()).results();
+
+    assertThat(unstated.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(unstated.reason()).contains("Not tested: the flush mode").doesNotContain("SYNC_FLUSH");
+    assertThat(unstated.guarantees()).map(GuaranteeStatus::kind).containsExactly(GuaranteeKind.values());
+    assertThat(unstated.tested(GuaranteeKind.RESTART)).isTrue();
+    assertThat(stated.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(stated.reason()).contains("asked to test the flush mode");
+    assertThat(InconclusiveReason.spoiled(stated.inconclusive())).isFalse();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.ordeal.verdict.guarantee;
 
+import org.ordeal.model.configuration.Flush;
 import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
@@ -128,6 +129,12 @@ public final class Guarantees {
         };
     List<String> phrases = fault == FaultImpact.NONE ? List.of() : List.of(fault.describe());
     return guarantee(configuration, row.keeps(fault, hit), phrases);
+  }
+
+  /** Returns a guarantee whose sentence claims nothing of SYNC_FLUSH, for a run that cannot test it. */
+  public static Guarantee withoutSyncFlush(Guarantee given) {
+    String message = given.message().replace(" with " + Flush.SYNC.property(), "");
+    return new Guarantee(given.keeps(), given.waived(), given.losesTo(), message);
   }
 
   /** Returns the guarantee that {@code --require} asks for. */

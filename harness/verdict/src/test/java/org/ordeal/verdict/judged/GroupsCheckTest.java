@@ -444,6 +444,35 @@ class GroupsCheckTest {
     assertFinds(anomaly);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1, , false, PASS",
+    "10, , false, UNKNOWN",
+    "30, , false, FAIL",
+    "30, , true, UNKNOWN",
+    "10, 12, false, PASS",
+    "10, 3, false, FAIL",
+    "10, 3, true, UNKNOWN",
+    "30, 50, false, FAIL"
+  })
+  void shouldOweAGroupThatStartsAtTheEndWhatWasSentAfterItHadJoined(int sent, @Nullable Integer rebalanced, boolean fault, Verdict verdict) {
+    join(ConsumerKind.PUSH, Filter.ALL, true, 1);
+    if (rebalanced != null && rebalanced < sent) {
+      at(rebalanced).on(group.group()).done("rebalance", "t0", "t0");
+    }
+    if (fault) {
+      kill(5, 6);
+    }
+    send(sent, "skipped");
+    if (rebalanced != null && rebalanced > sent) {
+      at(rebalanced).on(group.group()).done("rebalance", "t0", "t0");
+    }
+    send(60, "first");
+    consume(61, "first");
+
+    assertThat(settled().verdict()).isEqualTo(verdict);
+  }
+
   /** Only a group that had got the lost message can have been ahead of its offset. */
   @ParameterizedTest
   @CsvSource({"a lost, lost", "a,"})
