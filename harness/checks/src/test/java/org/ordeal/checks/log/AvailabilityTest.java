@@ -39,14 +39,14 @@ class AvailabilityTest {
     assertThat(queue.windows())
         .containsExactly(new Unavailability.Window(100_000_000L, 3_050_000_000L));
     assertThat(queue.longestMillis()).isEqualTo(2950);
-    assertThat(availability.unavailability().getFirst().key()).isEqualTo("*");
+    assertThat(availability.unavailability().get(0).key()).isEqualTo("*");
   }
 
   @Test
   void shouldTellAWindowThatNoSuccessEnds() throws IOException {
     LogHistory dead = outage().at(4000).invoke(4, "send", "4.0", null);
 
-    assertThat(Availability.of(dead.source()).unavailability().getFirst().windows())
+    assertThat(Availability.of(dead.source()).unavailability().get(0).windows())
         .extracting(Unavailability.Window::unended)
         .containsExactly(false, true);
   }
@@ -124,7 +124,7 @@ class AvailabilityTest {
     assertThat(availability.unavailability())
         .filteredOn(u -> u.key().equals("*"))
         .singleElement()
-        .satisfies(all -> assertThat(all.windows().getLast().toNanos()).isEqualTo(3_201_000_000L));
+        .satisfies(all -> assertThat(all.windows().get(all.windows().size() - 1).toNanos()).isEqualTo(3_201_000_000L));
   }
 
   @Test

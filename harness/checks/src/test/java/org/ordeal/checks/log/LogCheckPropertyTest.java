@@ -95,7 +95,7 @@ class LogCheckPropertyTest {
           log.add(op.argument);
         }
         case "read" -> {
-          long offset = (Long) Objects.requireNonNull(((List<?>) op.argument).getFirst());
+          long offset = (Long) Objects.requireNonNull(((List<?>) op.argument).get(0));
           op.result = Arrays.asList(offset, offset < log.size() ? log.get((int) offset) : null);
         }
         case "poll" -> {
@@ -149,7 +149,7 @@ class LogCheckPropertyTest {
         }
         end(op, mayStillHappen ? OperationType.INFO : OperationType.FAIL);
       } else if (!abandoned.isEmpty()) {
-        apply(abandoned.removeLast());
+        apply(abandoned.remove(abandoned.size() - 1));
       }
     }
 

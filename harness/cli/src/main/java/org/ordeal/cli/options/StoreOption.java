@@ -1,5 +1,8 @@
 package org.ordeal.cli.options;
 
+import org.ordeal.model.store.StoreLocation;
+import com.google.common.base.Suppliers;
+import java.util.function.Supplier;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -10,8 +13,11 @@ public final class StoreOption {
   @Option(
       names = "--store",
       paramLabel = "DIR",
-      description = "Directory of runs and other results. Default: ${DEFAULT-VALUE}.")
-  private Path store = Path.of("store");
+      description = "Directory of runs and other results. Default: store, or ordeal-store if store has other files.")
+  private @Nullable Path named;
+
+  /** Chosen once, so that the command's own files do not change the choice. */
+  private final Supplier<Path> store = Suppliers.memoize(() -> named == null ? StoreLocation.byDefault(Path.of("")) : StoreLocation.checked(named));
 
   /** For programs that choose the exact directory. */
   @Option(names = "--dir", hidden = true)
@@ -19,11 +25,11 @@ public final class StoreOption {
 
   /** Returns the store. */
   public Path path() {
-    return exact == null ? store : exact;
+    return exact == null ? store.get() : exact;
   }
 
   /** Returns the directory in the store of something that continues, such as a matrix. */
   public Path directory(String name) {
-    return exact == null ? store.resolve(name) : exact;
+    return exact == null ? store.get().resolve(name) : exact;
   }
 }

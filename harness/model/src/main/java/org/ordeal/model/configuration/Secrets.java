@@ -54,6 +54,10 @@ public final class Secrets {
     return new Secrets(secret);
   }
 
+  public boolean isEmpty() {
+    return properties.isEmpty();
+  }
+
   /** Returns whether a property of this name may hold a secret. */
   public static boolean isSecret(String name) {
     return NAME.matcher(name).find();

@@ -168,28 +168,13 @@ public final class Run {
               .formatted(run.path(), unwritable),
           unwritable);
     }
-    try (AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      return execute(run);
+    try (NodeDirectories nodes = new NodeDirectories(plan, run, progress);
+        AutoClosing _ = ProcessLog.to(nodes.harnessLog())) {
+      return execute(run, nodes);
     }
   }
 
-  /** Takes secrets out of the files of nodes that have ended, before a report quotes their logs. */
-  private void eraseSecrets(RunDirectory run) {
-    Secrets secrets = Secrets.of(plan.request().cluster().properties());
-    try {
-      secrets.erase(run.file("harness.log"));
-      for (PlannedNode node : plan.spec().members()) {
-        new ClusterSecurity(plan.spec()).erase(run.node(node.name()));
-        if (node.kind() != NodeKind.CLIENT) {
-          secrets.erase(run.node(node.name()));
-        }
-      }
-    } catch (IOException left) {
-      progress.log("Do not publish this run: %s.".formatted(left.getMessage()));
-    }
-  }
-
-  private RunOutcome execute(RunDirectory run) {
+  private RunOutcome execute(RunDirectory run, NodeDirectories nodes) {
     RunResults results = new RunResults(run, context.checks(), context.reports(), progress);
 
     try {
@@ -204,12 +189,13 @@ public final class Run {
       progress.phase("start");
       HostDisk disk = HostDisk.of(run.path());
       try (var _ = disk.watch(clock)) {
-        onCluster(run, context.runtime().launch(launch(run)));
-        checkStores(run);
+        onCluster(run, context.runtime().launch(launch(nodes.working())));
+checkStores(run, nodes.working());
       } catch (InterruptedException | ClosedByInterruptException ended) {
         facts.addInconclusive(ENDED);
       } catch (ClusterException failed) {
-        facts.addInconclusive(failed.kind, String.valueOf(failed.getMessage()));
+        String where = nodes.working().path().toString();
+facts.addInconclusive(failed.kind, String.valueOf(failed.getMessage()).replace(where, run.path().toString()));
       } catch (EnvironmentException refused) {
         if (!interruption.asked()) {
           throw refused;
@@ -218,7 +204,7 @@ public final class Run {
         facts.addInconclusive(ENDED);
       } finally {
         Thread.interrupted(); // An interrupted thread can neither read nor write files.
-        eraseSecrets(run);
+        nodes.publish();
         plan.spec().members().parallelStream()
             .forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
         disk.requireRoom(); // A full disk is the cause of whatever else went wrong.
@@ -238,13 +224,13 @@ public final class Run {
   }
 
   /** Checks the stores that the brokers of Apache RocketMQ have left. */
-  private void checkStores(RunDirectory run) throws IOException {
+  private void checkStores(RunDirectory run, RunDirectory working) throws IOException {
     if (plan.traits().lineage() == Lineage.APACHE && facts.hasFinalRead()) {
       Map<String, List<Path>> groups = new TreeMap<>();
       for (PlannedNode node : plan.spec().members(NodeKind.BROKER)) {
         groups
             .computeIfAbsent(node.group(), _ -> new ArrayList<>())
-            .add(run.node(node.name()).resolve("store"));
+            .add(working.node(node.name()).resolve("store"));
       }
       Documents.write(run.stores(), StoreVerdict.of(groups.values()));
     }
