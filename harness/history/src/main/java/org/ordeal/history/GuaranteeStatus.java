@@ -6,4 +6,5 @@ package org.ordeal.history;
  * @param required whether the user has asked for it; if so, a run that did not test it is unknown
  * @param reason why it was not tested, as a clause without a full stop; empty if it was tested
  */
-public record GuaranteeStatus(GuaranteeKind kind, boolean tested, boolean required, String reason) {}
+public record GuaranteeStatus(
+    GuaranteeKind kind, boolean tested, boolean required, String reason) {}

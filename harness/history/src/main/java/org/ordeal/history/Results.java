@@ -45,7 +45,8 @@ import org.ordeal.history.messaging.Feature;
  * @param exposure how long acknowledged messages were not durable
  * @param deliveries repeats and waits, which decide nothing
  * @param loggedDefects a sentence for each known defect that a node's log proves, harmful or not
-  * @param guarantees each {@link GuaranteeKind}, as tested or untested; none in results before format 3
+ * @param guarantees each {@link GuaranteeKind}, as tested or untested; none in results before
+ *     format 3
  * @param pending the features that had work pending when the first of the faults began
  */
 public record Results(
@@ -95,25 +96,44 @@ public record Results(
 
   /** Creates results that claim to have tested no guarantee. */
   public Results(
-    Verdict verdict,
-    int exitCode,
-    String reason,
-    MessageCounts messages,
-    Obligations obligations,
-    List<FaultProof> proven,
-    List<String> unrecovered,
-    List<Unavailability> unavailability,
-    Map<String, CheckResult> checks,
-    List<FaultRecord> faults,
-    List<Failure> failures,
-    List<InconclusiveReason> inconclusive,
-    List<Note> notes,
-    AckTable acknowledgements,
-    MessageExposure exposure,
-    DeliveryFigures deliveries,
-    List<String> loggedDefects,
-    Set<Feature> pending) {
-    this(verdict, exitCode, reason, messages, obligations, proven, unrecovered, unavailability, checks, faults, failures, inconclusive, notes, acknowledgements, exposure, deliveries, loggedDefects, pending, List.of());
+      Verdict verdict,
+      int exitCode,
+      String reason,
+      MessageCounts messages,
+      Obligations obligations,
+      List<FaultProof> proven,
+      List<String> unrecovered,
+      List<Unavailability> unavailability,
+      Map<String, CheckResult> checks,
+      List<FaultRecord> faults,
+      List<Failure> failures,
+      List<InconclusiveReason> inconclusive,
+      List<Note> notes,
+      AckTable acknowledgements,
+      MessageExposure exposure,
+      DeliveryFigures deliveries,
+      List<String> loggedDefects,
+      Set<Feature> pending) {
+    this(
+        verdict,
+        exitCode,
+        reason,
+        messages,
+        obligations,
+        proven,
+        unrecovered,
+        unavailability,
+        checks,
+        faults,
+        failures,
+        inconclusive,
+        notes,
+        acknowledgements,
+        exposure,
+        deliveries,
+        loggedDefects,
+        pending,
+        List.of());
   }
 
   /** Returns whether the run has put a guarantee to the test. */
@@ -189,7 +209,9 @@ public record Results(
         acknowledgements,
         exposure,
         deliveries,
-        loggedDefects, pending, guarantees);
+        loggedDefects,
+        pending,
+        guarantees);
   }
 
   /**

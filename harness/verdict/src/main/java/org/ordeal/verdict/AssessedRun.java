@@ -1,9 +1,5 @@
 package org.ordeal.verdict;
 
-import org.ordeal.verdict.guarantee.Guarantees;
-import org.ordeal.model.run.Guarantee;
-import org.ordeal.history.GuaranteeStatus;
-import org.ordeal.history.GuaranteeKind;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.history.InconclusiveReason.Kind.DAMAGED_EVIDENCE;
@@ -32,6 +28,8 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
+import org.ordeal.history.GuaranteeKind;
+import org.ordeal.history.GuaranteeStatus;
 import org.ordeal.history.Incident;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
@@ -44,6 +42,7 @@ import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
@@ -51,6 +50,7 @@ import org.ordeal.model.store.Seal.PlannedStage;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
 import org.ordeal.verdict.findings.Recognizer;
+import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 import org.ordeal.verdict.guarantee.Waivers;
@@ -80,7 +80,7 @@ final class AssessedRun {
   private final List<RuledCheck> program;
 
   private final List<GuaranteeStatus> guarantees;
-private final Assessment assessment;
+  private final Assessment assessment;
   private final List<FaultProof> proven;
 
   /**
@@ -122,12 +122,20 @@ private final Assessment assessment;
 
   private List<GuaranteeStatus> guarantees() {
     RoundSpan whole = RoundSpan.whole(evidence);
-    return new TestedGuarantees(info, evidence, history, storedChecks(whole), seen.accounts.obligations(_ -> true), seen.proofs.unjudged(), exposure.during(whole)).list();
+    return new TestedGuarantees(
+            info,
+            evidence,
+            history,
+            storedChecks(whole),
+            seen.accounts.obligations(_ -> true),
+            seen.proofs.unjudged(),
+            exposure.during(whole))
+        .list();
   }
 
   private Map<String, CheckResult> storedChecks(RoundSpan span) {
     boolean whole = span.equals(RoundSpan.whole(evidence));
-        Map<String, CheckResult> checks = new HashMap<>();
+    Map<String, CheckResult> checks = new HashMap<>();
     seen.checks.forEach((name, check) -> checks.put(name, check.stored()));
     program.stream()
         .skip(whole ? 0 : rounds.indexOf(span))
@@ -260,7 +268,8 @@ private final Assessment assessment;
             ? List.of()
             : Availability.of(whole ? history : history.range(span.fromNanos(), span.toNanos()))
                 .unavailability(),
-        storedChecks(span), span.faults(),
+        storedChecks(span),
+        span.faults(),
         part.failures(),
         part.inconclusive(),
         evidence.notes(),
@@ -273,7 +282,8 @@ private final Assessment assessment;
             .min(Comparator.comparing(one -> !one.hitLeader()))
             .map(one -> FaultTimeline.of(history).injectedNanos(span.faults().get(one.number())))
             .map(nanos -> PendingWork.at(history, nanos))
-            .orElse(Set.of()), guarantees);
+            .orElse(Set.of()),
+        guarantees);
   }
 
   private String reason(
@@ -297,7 +307,7 @@ private final Assessment assessment;
     }
     sentences.addAll(recognizer.logged(part.verdict() == Verdict.FAIL));
     sentences.add(part.verdict() == Verdict.PASS && whole ? untested() : "");
-sentences.add(features());
+    sentences.add(features());
     sentences.add("System under test: %s.".formatted(info.traits().title()));
     if (part.failures().stream().anyMatch(one -> !one.unrecovered().isEmpty())) {
       sentences.addAll(evidence.nodes().reasons());
@@ -310,7 +320,8 @@ sentences.add(features());
     List<String> missing =
         guarantees.stream()
             .filter(one -> !one.tested())
-            .filter(one -> one.kind() == GuaranteeKind.SYNCED || one.kind() == GuaranteeKind.RESTART)
+            .filter(
+                one -> one.kind() == GuaranteeKind.SYNCED || one.kind() == GuaranteeKind.RESTART)
             .map(one -> "%s (%s)".formatted(one.kind().describe(), one.reason()))
             .toList();
     return missing.isEmpty() ? "" : "Not tested: %s.".formatted(String.join("; ", missing));
@@ -318,7 +329,8 @@ sentences.add(features());
 
   /** Says what the guarantee is, and what was waived. */
   private String waived() {
-    boolean testedFlush = guarantees.stream().anyMatch(one -> one.kind() == GuaranteeKind.SYNCED && one.tested());
+    boolean testedFlush =
+        guarantees.stream().anyMatch(one -> one.kind() == GuaranteeKind.SYNCED && one.tested());
     Guarantee given = seen.waivers.guarantee();
     String guarantee = (testedFlush ? given : Guarantees.withoutSyncFlush(given)).message();
     var waived =

@@ -17,7 +17,6 @@ import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.typed.History;
@@ -49,14 +48,18 @@ record TestedGuarantees(
   static List<Gap> gaps(List<GuaranteeStatus> guarantees) {
     return guarantees.stream()
         .filter(one -> one.required() && !one.tested())
-        .map(one -> "It was asked to test %s, but %s. To accept that, add --allow-untested %s.".formatted(one.kind().describe(), one.reason(), one.kind().label()))
+        .map(
+            one ->
+                "It was asked to test %s, but %s. To accept that, add --allow-untested %s."
+                    .formatted(one.kind().describe(), one.reason(), one.kind().label()))
         .map(why -> new Gap(UNTESTED, why))
         .toList();
   }
 
   private GuaranteeStatus status(GuaranteeKind kind) {
     Optional<String> untested = whyUntested(kind);
-    return new GuaranteeStatus(kind, untested.isEmpty(), info.spec().mustTest().contains(kind), untested.orElse(""));
+    return new GuaranteeStatus(
+        kind, untested.isEmpty(), info.spec().mustTest().contains(kind), untested.orElse(""));
   }
 
   private Optional<String> whyUntested(GuaranteeKind kind) {
@@ -65,7 +68,9 @@ record TestedGuarantees(
       case SYNCED -> flush();
       case DELIVERED ->
           unless(
-              decided(Category.DELIVERY::equals) || judged(Feature.OFFSETS.check()) || judged("program"),
+              decided(Category.DELIVERY::equals)
+                  || judged(Feature.OFFSETS.check())
+                  || judged("program"),
               "no consumer group was followed to the end of its queues");
       case ORDERED -> unless(judged(Feature.FIFO.check()), "no orderly consumer group was judged");
       case LINEARIZABLE ->
@@ -76,13 +81,19 @@ record TestedGuarantees(
       case FAIL_OVER ->
           unless(
               faults.stream().anyMatch(FaultProof::leaderChanged),
-              info.topology().elects() ? "no fault made another broker the master" : "this topology elects no master");
+              info.topology().elects()
+                  ? "no fault made another broker the master"
+                  : "this topology elects no master");
       case RESTART -> restart();
       case PROGRESS ->
           restart()
-              .or(() -> unless(
-                  history.ok(IdleStateOp.class).anyMatch(one -> one.key().equals(LogOperations.PROGRESS)),
-                  "no offsets were recorded around the closing restart"));
+              .or(
+                  () ->
+                      unless(
+                          history
+                              .ok(IdleStateOp.class)
+                              .anyMatch(one -> one.key().equals(LogOperations.PROGRESS)),
+                          "no offsets were recorded around the closing restart"));
       case EXPIRY -> unless(judged(GuaranteeKind.EXPIRY.label()), "no log file was seen to expire");
     };
   }
@@ -91,7 +102,9 @@ record TestedGuarantees(
     if (info.spec().requirement() == Requirement.NONE) {
       return Optional.of("--require none waives it");
     }
-    boolean droppedUnsynced = evidence.faults().stream().anyMatch(one -> one.tookEffect() && one.traits().dropsUnsynced());
+    boolean droppedUnsynced =
+        evidence.faults().stream()
+            .anyMatch(one -> one.tookEffect() && one.traits().dropsUnsynced());
     if (!exposure.times().isEmpty() || droppedUnsynced) {
       return Optional.empty();
     }

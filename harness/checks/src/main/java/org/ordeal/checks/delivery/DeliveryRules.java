@@ -1,10 +1,10 @@
 package org.ordeal.checks.delivery;
 
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -51,10 +51,12 @@ final class DeliveryRules {
   /** Time from a join to the first request of a client that records no rebalance. */
   private static final long FIRST_REQUEST = 2 * GroupModel.SECOND;
 
-  private static final List<Disruption> DELAY_A_START = List.of(Disruption.UNRECOVERED, Disruption.ELECTION, Disruption.STARVED, Disruption.SEND_TIMEOUT);
+  private static final List<Disruption> DELAY_A_START =
+      List.of(
+          Disruption.UNRECOVERED, Disruption.ELECTION, Disruption.STARVED, Disruption.SEND_TIMEOUT);
 
   /** The place at which a member that starts at the end of a queue began, relative to a message. */
-  private enum Start {
+  private enum MemberStart {
     /** The group owes the message. */
     BEFORE,
     /** The member had joined, but a fault or a slow machine may have kept it from its queue. */
@@ -192,38 +194,45 @@ final class DeliveryRules {
             || !(startedBehind(message) || wasResetPast(message)));
   }
 
-  /** Returns whether a member that starts at the end of a queue can have started behind a message. */
+  /**
+   * Returns whether a member that starts at the end of a queue can have started behind a message.
+   */
   private boolean startedBehind(QueuedMessage message) {
-    return start(message) != Start.BEFORE;
+    return start(message) != MemberStart.BEFORE;
   }
 
   /** Returns the most lenient start of any member. */
-  private Start start(QueuedMessage message) {
+  private MemberStart start(QueuedMessage message) {
     return subscription.fromEnd()
-        ? group.joins.stream().map(join -> start(join, message)).max(Comparator.naturalOrder()).orElse(Start.BEFORE)
-        : Start.BEFORE;
+        ? group.joins.stream()
+            .map(join -> start(join, message))
+            .max(Comparator.naturalOrder())
+            .orElse(MemberStart.BEFORE)
+        : MemberStart.BEFORE;
   }
 
-  private Start start(ConsumerStep join, QueuedMessage message) {
+  private MemberStart start(ConsumerStep join, QueuedMessage message) {
     long joined = join.startNanos();
     long sent = message.send.startNanos();
     if (joined >= sent) {
-      return wasPassedOver(message, joined) ? Start.BEFORE : Start.BEHIND;
+      return wasPassedOver(message, joined) ? MemberStart.BEFORE : MemberStart.BEHIND;
     }
     TreeMap<Long, Long> delivered = queue(message).sent;
     if (!delivered.subMap(joined, sent).isEmpty()) {
-      return Start.BEFORE;
+      return MemberStart.BEFORE;
     }
     // A client asks for the ends of its queues when it is given the queues.
     Long rebalance = group.rebalances.ceiling(joined);
     long latest = join.endNanos() + REBALANCE_INTERVAL;
-    if (sent <= (rebalance == null ? join.endNanos() + FIRST_REQUEST : Math.min(rebalance, latest))) {
-      return Start.BEHIND;
+    if (sent
+        <= (rebalance == null ? join.endNanos() + FIRST_REQUEST : Math.min(rebalance, latest))) {
+      return MemberStart.BEHIND;
     }
     // Until the first delivery, a fault can take the queue from a member that has stored no offset.
     long shown = Objects.requireNonNullElse(delivered.ceilingKey(sent), model.now);
-    boolean calm = DELAY_A_START.stream().noneMatch(one -> model.faults.during(one).overlaps(joined, shown));
-    return calm && (rebalance != null || sent > latest) ? Start.BEFORE : Start.UNKNOWN;
+    boolean calm =
+        DELAY_A_START.stream().noneMatch(one -> model.faults.during(one).overlaps(joined, shown));
+    return calm && (rebalance != null || sent > latest) ? MemberStart.BEFORE : MemberStart.UNKNOWN;
   }
 
   /** A reset moves a lagging group past the messages that are older by the broker's clock. */
@@ -286,8 +295,13 @@ final class DeliveryRules {
     if (owed && history.isComplete()) {
       checkFinished(message, delivery, history);
     }
-    if (delivery == null && dead == null && isConsumable(message) && start(message) == Start.UNKNOWN) {
-      undecided = "Messages that were sent after %s had joined never came to it. It may have started too late.".formatted(name);
+    if (delivery == null
+        && dead == null
+        && isConsumable(message)
+        && start(message) == MemberStart.UNKNOWN) {
+      undecided =
+          "Messages that were sent after %s had joined never came to it. It may have started too late."
+              .formatted(name);
     }
     if (owed || delivery != null || dead != null) {
       anomalies.statuses().endDelivery(status);

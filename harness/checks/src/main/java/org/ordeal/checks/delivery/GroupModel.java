@@ -1,7 +1,5 @@
 package org.ordeal.checks.delivery;
 
-import org.ordeal.history.typed.Op.RebalanceOp;
-import java.util.TreeSet;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.util.ArrayList;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,6 +37,7 @@ import org.ordeal.history.typed.Op.LockOp;
 import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Op.PopOp;
+import org.ordeal.history.typed.Op.RebalanceOp;
 import org.ordeal.history.typed.Op.ResetOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.SettleOp;

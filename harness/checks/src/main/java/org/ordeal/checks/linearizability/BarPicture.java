@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.linearizability.search.Values;
+import org.ordeal.checks.linearizability.search.ValueText;
 import org.ordeal.history.Operation;
 
 /**
@@ -44,18 +44,18 @@ final class BarPicture {
       StringBuilder text = new StringBuilder(invocation.f());
       Object argument = invocation.value();
       if (argument instanceof List<?> pair && readsAnOffset(pair)) {
-        text.append(" at ").append(Values.show(pair.get(0)));
+        text.append(" at ").append(ValueText.show(pair.get(0)));
         if (completion != null && completion.value() instanceof List<?> found) {
           Object value = found.size() == 2 ? found.get(1) : found;
-          text.append(" -> ").append(value == null ? "nothing there" : Values.show(value));
+          text.append(" -> ").append(value == null ? "nothing there" : ValueText.show(value));
         }
         return text.toString();
       }
       if (argument != null) {
-        text.append(' ').append(Values.show(argument));
+        text.append(' ').append(ValueText.show(argument));
       }
       if (completion != null && (argument == null || !argument.equals(completion.value()))) {
-        text.append(" -> ").append(Values.show(completion.value()));
+        text.append(" -> ").append(ValueText.show(completion.value()));
       }
       return text.toString();
     }

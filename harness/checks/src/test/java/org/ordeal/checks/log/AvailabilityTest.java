@@ -124,7 +124,10 @@ class AvailabilityTest {
     assertThat(availability.unavailability())
         .filteredOn(u -> u.key().equals("*"))
         .singleElement()
-        .satisfies(all -> assertThat(all.windows().get(all.windows().size() - 1).toNanos()).isEqualTo(3_201_000_000L));
+        .satisfies(
+            all ->
+                assertThat(all.windows().get(all.windows().size() - 1).toNanos())
+                    .isEqualTo(3_201_000_000L));
   }
 
   @Test

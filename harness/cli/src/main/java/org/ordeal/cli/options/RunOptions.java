@@ -1,8 +1,5 @@
 package org.ordeal.cli.options;
 
-import org.ordeal.history.GuaranteeKind;
-import java.util.TreeSet;
-import java.util.Set;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,8 +9,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Schedule;
@@ -141,7 +141,8 @@ public final class RunOptions {
       names = "--allow-untested",
       paramLabel = "GUARANTEE",
       split = ",",
-      description = "Pass although a guarantee was not tested, such as synced: a stated SYNC_FLUSH without fault disks.")
+      description =
+          "Pass although a guarantee was not tested, such as synced: a stated SYNC_FLUSH without fault disks.")
   List<String> allowUntested = List.of();
 
   @Mixin public StoreOption store;
@@ -158,7 +159,8 @@ public final class RunOptions {
       run = run.withStatedFlush();
     }
     Set<GuaranteeKind> mustTest = new TreeSet<>(run.mustTest());
-    allowUntested.forEach(name -> mustTest.remove(UsageException.parse("guarantee", GuaranteeKind.class, name)));
+    allowUntested.forEach(
+        name -> mustTest.remove(UsageException.parse("guarantee", GuaranteeKind.class, name)));
     return run.withMustTest(mustTest);
   }
 

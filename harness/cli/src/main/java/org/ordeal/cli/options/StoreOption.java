@@ -1,10 +1,10 @@
 package org.ordeal.cli.options;
 
-import org.ordeal.model.store.StoreLocation;
 import com.google.common.base.Suppliers;
-import java.util.function.Supplier;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.store.StoreLocation;
 import picocli.CommandLine.Option;
 
 /** The option {@code --store}: the directory below which every command keeps its results. */
@@ -13,11 +13,15 @@ public final class StoreOption {
   @Option(
       names = "--store",
       paramLabel = "DIR",
-      description = "Directory of runs and other results. Default: store, or ordeal-store if store has other files.")
+      description =
+          "Directory of runs and other results. Default: store, or ordeal-store if store has other files.")
   private @Nullable Path named;
 
   /** Chosen once, so that the command's own files do not change the choice. */
-  private final Supplier<Path> store = Suppliers.memoize(() -> named == null ? StoreLocation.byDefault(Path.of("")) : StoreLocation.checked(named));
+  private final Supplier<Path> store =
+      Suppliers.memoize(
+          () ->
+              named == null ? StoreLocation.byDefault(Path.of("")) : StoreLocation.checked(named));
 
   /** For programs that choose the exact directory. */
   @Option(names = "--dir", hidden = true)

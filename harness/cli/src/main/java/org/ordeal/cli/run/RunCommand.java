@@ -1,7 +1,5 @@
 package org.ordeal.cli.run;
 
-import org.ordeal.verdict.guarantee.Guarantees;
-import org.ordeal.model.run.Guarantee;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +15,7 @@ import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.RunPlan;
@@ -28,6 +27,7 @@ import org.ordeal.suite.Campaign;
 import org.ordeal.suite.Job;
 import org.ordeal.suite.JobOutcome;
 import org.ordeal.suite.Testbed;
+import org.ordeal.verdict.guarantee.Guarantees;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -123,7 +123,10 @@ public final class RunCommand extends Subcommand {
     RunPlan plan = Testbed.planHere(spec);
     console.seed(plan.request().seed(), plan.traits());
     console.naming(spec.cluster().names());
-    Guarantee tested = plan.needs().disks() == null ? Guarantees.withoutSyncFlush(plan.guarantee()) : plan.guarantee();
+    Guarantee tested =
+        plan.needs().disks() == null
+            ? Guarantees.withoutSyncFlush(plan.guarantee())
+            : plan.guarantee();
     console.paragraph("Testing: " + tested.message());
     Testbed testbed = console.testbed().showing(progress).noting(notes);
     Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());

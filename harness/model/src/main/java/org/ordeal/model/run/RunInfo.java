@@ -68,7 +68,7 @@ public record RunInfo(
   }
 
   /** Returns the same run after a warm-up. */
-  public RunInfo warmed(WarmUp warmUp) {
+  public RunInfo warmed(WarmUpFigures warmUp) {
     Setup after =
         new Setup(
             setup.brokerSettings,
@@ -226,7 +226,7 @@ public record RunInfo(
       @Nullable Upgrade upgrade,
       @Nullable DiskTiming disks,
       @Nullable Long carriedPerSecond,
-      @Nullable WarmUp warmUp) {
+      @Nullable WarmUpFigures warmUp) {
 
     /** Makes the setup of a cluster that has had no warm-up. */
     public Setup(
@@ -255,7 +255,7 @@ public record RunInfo(
    * @param perSecond operations a second in its last third; without a steady state, a warmer
    *     cluster may carry more
    */
-  public record WarmUp(long millis, long perSecond) {}
+  public record WarmUpFigures(long millis, long perSecond) {}
 
   /** Name and SHA-256 of the system that brokers are upgraded to. */
   public record Upgrade(String system, String digest) {}

@@ -1,8 +1,5 @@
 package org.ordeal.model.run;
 
-import org.ordeal.history.GuaranteeKind;
-import java.util.TreeSet;
-import java.util.Set;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
@@ -14,9 +11,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.settings.NodeNames;
@@ -36,8 +36,9 @@ import org.ordeal.model.failure.UsageException;
  * @param requirement the losses that fail the run
  * @param seed of the schedule and the messages
  * @param rollout what an upgrade among the faults changes the servers to; null if they keep their
-  *     files
- * @param mustTest guarantees without a test of which the run is unknown, beside those of its workload
+ *     files
+ * @param mustTest guarantees without a test of which the run is unknown, beside those of its
+ *     workload
  */
 public record RunSpec(
     String system,
@@ -50,11 +51,19 @@ public record RunSpec(
     Set<GuaranteeKind> mustTest) {
 
   public RunSpec {
-    mustTest = Collections.unmodifiableSet(new TreeSet<>(Objects.requireNonNullElse(mustTest, Set.of())));
+    mustTest =
+        Collections.unmodifiableSet(new TreeSet<>(Objects.requireNonNullElse(mustTest, Set.of())));
   }
 
   /** Creates a run that must test only the guarantees of its workload. */
-  public RunSpec(String system, Servers cluster, LoadSpec load, FaultSpec faults, Requirement requirement, long seed, @Nullable Rollout rollout) {
+  public RunSpec(
+      String system,
+      Servers cluster,
+      LoadSpec load,
+      FaultSpec faults,
+      Requirement requirement,
+      long seed,
+      @Nullable Rollout rollout) {
     this(system, cluster, load, faults, requirement, seed, rollout, Set.of());
   }
 
@@ -62,7 +71,9 @@ public record RunSpec(
     return new RunSpec(system, cluster, load, faults, requirement, seed, rollout, other);
   }
 
-  /** Returns the same run, of which the user has stated the flush mode: SYNC_FLUSH must be tested. */
+  /**
+   * Returns the same run, of which the user has stated the flush mode: SYNC_FLUSH must be tested.
+   */
   public RunSpec withStatedFlush() {
     Set<GuaranteeKind> all = new TreeSet<>(mustTest);
     all.remove(GuaranteeKind.SYNCED);

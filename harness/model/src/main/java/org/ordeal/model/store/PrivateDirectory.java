@@ -42,7 +42,8 @@ public final class PrivateDirectory implements Closeable {
    * @param published the directory in the store, which exists
    * @param root a folder outside the store for all private directories
    */
-  public static PrivateDirectory open(Path published, Secrets secrets, Path root) throws IOException {
+  public static PrivateDirectory open(Path published, Secrets secrets, Path root)
+      throws IOException {
     if (secrets.isEmpty()) {
       return new PrivateDirectory(published, published, secrets, null);
     }
@@ -80,7 +81,8 @@ public final class PrivateDirectory implements Closeable {
     if (lock != null) {
       Path link = path.resolve(folder);
       Files.createDirectories(link.getParent());
-      Files.createSymbolicLink(link, Files.createDirectories(published.resolve(folder)).toAbsolutePath());
+      Files.createSymbolicLink(
+          link, Files.createDirectories(published.resolve(folder)).toAbsolutePath());
     }
   }
 

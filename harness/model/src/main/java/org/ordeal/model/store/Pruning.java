@@ -20,7 +20,8 @@ import org.ordeal.model.failure.UsageException;
  * read later; and a run that the user has renamed. It follows no links.
  *
  * @param verdict {@code fail} also where the results do not tell
- * @param indexed whether a ledger, a matrix or a benchmark refers to it; it then loses only the nodes' files
+ * @param indexed whether a ledger, a matrix or a benchmark refers to it; it then loses only the
+ *     nodes' files
  */
 public record Pruning(Path run, Verdict verdict, boolean indexed) {
 
@@ -51,7 +52,9 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
       }
     } else if (!Files.exists(directory.resolve("nodes")) && !isRun(directory)) {
       boolean index =
-          indexed || directory.endsWith("tries") || Stream.of("specs", "entries", "trials")
+          indexed
+              || directory.endsWith("tries")
+              || Stream.of("specs", "entries", "trials")
                   .anyMatch(name -> Files.isDirectory(directory.resolve(name)));
       for (Path below : FileTree.directories(directory)) {
         find(below, index, runs);

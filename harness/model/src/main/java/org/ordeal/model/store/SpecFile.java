@@ -39,8 +39,8 @@ public final class SpecFile {
 
   /**
    * Converts a specification that may omit fields. With a schedule or a script, the defaults
-   * change: no faults are generated, the pace is eager, and the seed is the schedule's. A
-   * flush mode that the document states must be tested, unless it has a {@code mustTest} of its own.
+   * change: no faults are generated, the pace is eager, and the seed is the schedule's. A flush
+   * mode that the document states must be tested, unless it has a {@code mustTest} of its own.
    *
    * @param source names the document in messages
    * @param defaults gives the fields that are absent or null
@@ -49,7 +49,8 @@ public final class SpecFile {
   public static RunSpec parse(String source, ObjectNode document, RunSpec defaults) {
 
     RunSpec spec = Documents.strict(source, withDefaults(document, defaults), RunSpec.class);
-    boolean statesFlush = document.path("cluster").hasNonNull("flush") && !document.hasNonNull("mustTest");
+    boolean statesFlush =
+        document.path("cluster").hasNonNull("flush") && !document.hasNonNull("mustTest");
     return (statesFlush ? spec.withStatedFlush() : spec).withSystem(systemName(spec.system()));
   }
 

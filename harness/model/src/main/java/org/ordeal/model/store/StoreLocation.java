@@ -20,11 +20,24 @@ public final class StoreLocation {
   private static final String SUBSTITUTE = "ordeal-store";
 
   /** Names that only a folder of sources or a broker's store has. */
-  private static final Set<String> FOREIGN = Set.of("pom.xml", "build.gradle", "BUILD.bazel", "src", "commitlog", "consumequeue");
+  private static final Set<String> FOREIGN =
+      Set.of("pom.xml", "build.gradle", "BUILD.bazel", "src", "commitlog", "consumequeue");
 
   /** Each command that writes into a store leaves one of these at most four levels down. */
   private static final Set<String> OWN =
-      Set.of("run.json", RunFormat.FILE, "exploration.json", "conformance.json", "ledger.jsonl", "candidate.json", "cluster.kind", "gate-baseline", "shards", "explore-shards", "entries", "trials");
+      Set.of(
+          "run.json",
+          RunFormat.FILE,
+          "exploration.json",
+          "conformance.json",
+          "ledger.jsonl",
+          "candidate.json",
+          "cluster.kind",
+          "gate-baseline",
+          "shards",
+          "explore-shards",
+          "entries",
+          "trials");
 
   private StoreLocation() {}
 
@@ -38,7 +51,8 @@ public final class StoreLocation {
     if (Files.isRegularFile(usual) || foreignFile(usual).isPresent()) {
       return substitute;
     }
-    try (Stream<Path> files = Files.exists(usual) ? Files.walk(usual.resolve("."), 4) : Stream.empty()) {
+    try (Stream<Path> files =
+        Files.exists(usual) ? Files.walk(usual.resolve("."), 4) : Stream.empty()) {
       if (files.anyMatch(file -> OWN.contains(String.valueOf(file.getFileName())))) {
         return usual;
       }
@@ -55,7 +69,9 @@ public final class StoreLocation {
     // A store that was pruned to nothing keeps its folders, its link and its summary.
     try (Stream<Path> files = Files.walk(folder.resolve("."), 4)) {
       return !Files.isSymbolicLink(folder.resolve("latest"))
-          && files.filter(Files::isRegularFile).anyMatch(file -> !String.valueOf(file.getFileName()).startsWith("."));
+          && files
+              .filter(Files::isRegularFile)
+              .anyMatch(file -> !String.valueOf(file.getFileName()).startsWith("."));
     }
   }
 

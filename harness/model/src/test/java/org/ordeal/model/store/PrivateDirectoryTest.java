@@ -26,8 +26,10 @@ class PrivateDirectoryTest {
       Path broker = Files.createDirectories(own.path().resolve("nodes/n0"));
       Files.writeString(broker.resolve("console.log"), "read Canary7");
 
-      assertThat(FileTree.files(run, FileVisitOption.FOLLOW_LINKS)).containsExactly(run.resolve("nodes/c0/operations"));
-      assertThat(Files.getPosixFilePermissions(own.path())).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+      assertThat(FileTree.files(run, FileVisitOption.FOLLOW_LINKS))
+          .containsExactly(run.resolve("nodes/c0/operations"));
+      assertThat(Files.getPosixFilePermissions(own.path()))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
 
       own.publish("nodes");
     }

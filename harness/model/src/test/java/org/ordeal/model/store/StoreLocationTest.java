@@ -40,7 +40,9 @@ class StoreLocationTest {
     create("store/pom.xml results/notes.txt");
 
     assertThat(StoreLocation.checked(here.resolve("results"))).isEqualTo(here.resolve("results"));
-    assertThatThrownBy(() -> StoreLocation.checked(here.resolve("store"))).isInstanceOf(UsageException.class).hasMessageContaining("it has pom.xml");
+    assertThatThrownBy(() -> StoreLocation.checked(here.resolve("store")))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("it has pom.xml");
   }
 
   @Test
@@ -48,7 +50,9 @@ class StoreLocationTest {
     String run = "tries/a/log/20270101T000000.000/";
     create(run + "run.json " + run + "results.json " + run + "nodes/log");
 
-    assertThat(Pruning.plan(here, 0)).map(Pruning::target).containsExactly(here.resolve(run + "nodes"));
+    assertThat(Pruning.plan(here, 0))
+        .map(Pruning::target)
+        .containsExactly(here.resolve(run + "nodes"));
   }
 
   private void create(String files) throws IOException {

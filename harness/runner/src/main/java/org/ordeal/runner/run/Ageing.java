@@ -1,9 +1,6 @@
 package org.ordeal.runner.run;
 
 import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
-import org.ordeal.history.Verdict;
-import org.ordeal.history.GuaranteeKind;
-import org.ordeal.history.CheckResult;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 
 import java.io.IOException;
@@ -21,9 +18,12 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Behaviour;
@@ -49,7 +49,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
 
   private static final String ADVICE = " To test a new store, add --property fileReservedTime=72.";
 
-/** Time for a follower to store the first probe. */
+  /** Time for a follower to store the first probe. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Begins the logs with the messages that {@link #backdate} makes old. Call it before a probe. */
@@ -69,12 +69,14 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * <p>Syncs the queues of the old messages first, as the kernel would have done long ago. Else a
    * power loss takes entries that no broker can rebuild, because their messages have expired.
    *
-    * @return the files that have yet to expire, for {@link #awaitExpiry}
+   * @return the files that have yet to expire, for {@link #awaitExpiry}
    * @throws IOException if the queues cannot be synced, or the files cannot be listed
    */
   Map<String, List<Path>> backdate(RunFacts facts) throws IOException, InterruptedException {
     if (plan.store().pastBytes(plan.configuration()) == 0
-        || plan.request().cluster().properties().containsKey(Configuration.RESERVED_HOURS)) { return Map.of(); }
+        || plan.request().cluster().properties().containsKey(Configuration.RESERVED_HOURS)) {
+      return Map.of();
+    }
     Map<String, List<Path>> old = new TreeMap<>();
     // Groups without an old file. One broker is enough: a new slave has only the last file.
     Set<String> young = new TreeSet<>(cluster.groups());
@@ -115,7 +117,9 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   void awaitExpiry(Map<String, List<Path>> files, RunFacts facts) throws InterruptedException {
     Map<String, List<Path>> left = new TreeMap<>(files);
     // The files of a replaced disk are gone too, but have not expired.
-    facts.faults().stream().filter(fault -> fault.tookEffect() && fault.traits().has(LOSES_DISK)).forEach(fault -> fault.nodes().forEach(left::remove));
+    facts.faults().stream()
+        .filter(fault -> fault.tookEffect() && fault.traits().has(LOSES_DISK))
+        .forEach(fault -> fault.nodes().forEach(left::remove));
     if (left.isEmpty() || !facts.unrecovered().isEmpty()) {
       return;
     }
@@ -123,11 +127,22 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
       progress.log("waiting for old files to expire: Apache deletes none in its first minute");
     }
     if (clock.poll(EXPIRY_TIMEOUT, () -> expired(left), done -> done)) {
-      String seen = "Brokers deleted the log files that Ordeal had made older than their retention.";
-      facts.proof(new CheckResult(GuaranteeKind.EXPIRY.label(), Verdict.PASS, seen, files.size(), 0, Map.of(), List.of(), Map.of()));
+      String seen =
+          "Brokers deleted the log files that Ordeal had made older than their retention.";
+      facts.proof(
+          new CheckResult(
+              GuaranteeKind.EXPIRY.label(),
+              Verdict.PASS,
+              seen,
+              files.size(),
+              0,
+              Map.of(),
+              List.of(),
+              Map.of()));
     } else {
       String brokers = String.join(", ", left.keySet());
-      String text = "No file of %s expired within %d s.".formatted(brokers, EXPIRY_TIMEOUT.toSeconds());
+      String text =
+          "No file of %s expired within %d s.".formatted(brokers, EXPIRY_TIMEOUT.toSeconds());
       facts.addInconclusive(NOTHING_AT_STAKE, text + ADVICE);
     }
   }
@@ -139,7 +154,11 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
       if (files.getOrDefault(broker.name(), List.of()).stream().anyMatch(Files::notExists)) {
         // Beside faults, one broker of a group will do: each restart delays the next deletion.
         plan.spec().members(NodeKind.BROKER).stream()
-            .filter(one -> plan.store().required() ? one.equals(broker) : one.group().equals(broker.group()))
+            .filter(
+                one ->
+                    plan.store().required()
+                        ? one.equals(broker)
+                        : one.group().equals(broker.group()))
             .forEach(one -> files.remove(one.name()));
       }
     }

@@ -25,7 +25,9 @@ final class NodeDirectories implements AutoCloseable {
     this.progress = progress;
     Path root = Machine.cache("private");
     try {
-      directory = PrivateDirectory.open(run.path(), Secrets.of(plan.request().cluster().properties()), root);
+      directory =
+          PrivateDirectory.open(
+              run.path(), Secrets.of(plan.request().cluster().properties()), root);
       // A killed run is judged from the files of its clients, which get no properties.
       for (PlannedNode client : plan.spec().members(NodeKind.CLIENT)) {
         directory.share("nodes/" + client.name());

@@ -21,7 +21,6 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
@@ -33,7 +32,6 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.OrdealException;
@@ -190,12 +188,13 @@ public final class Run {
       HostDisk disk = HostDisk.of(run.path());
       try (var _ = disk.watch(clock)) {
         onCluster(run, context.runtime().launch(launch(nodes.working())));
-checkStores(run, nodes.working());
+        checkStores(run, nodes.working());
       } catch (InterruptedException | ClosedByInterruptException ended) {
         facts.addInconclusive(ENDED);
       } catch (ClusterException failed) {
         String where = nodes.working().path().toString();
-facts.addInconclusive(failed.kind, String.valueOf(failed.getMessage()).replace(where, run.path().toString()));
+        facts.addInconclusive(
+            failed.kind, String.valueOf(failed.getMessage()).replace(where, run.path().toString()));
       } catch (EnvironmentException refused) {
         if (!interruption.asked()) {
           throw refused;
@@ -457,7 +456,7 @@ facts.addInconclusive(failed.kind, String.valueOf(failed.getMessage()).replace(w
       }
     }
     ageing.awaitExpiry(oldFiles, facts);
-reader.finalRead(recovery);
+    reader.finalRead(recovery);
     if (!facts.unrecovered().isEmpty()) {
       facts.blameHarness(
           new FailureAnalysis(cluster, journal, HostDisk.of(run.path())).of(facts.unrecovered()));

@@ -78,6 +78,9 @@ public final class FakeWorld {
   final AtomicInteger waitsForStart = new AtomicInteger();
 
   /** Writes the old files of a store. The first probe is in the file log1. */
+  /** The directory in which the nodes were launched. */
+  volatile Path directory = Path.of("");
+
   volatile ThrowingConsumer<Path> fillStore = store -> Files.writeString(store.resolve("log0"), "");
 
   volatile String leader = "n0";
@@ -184,6 +187,7 @@ public final class FakeWorld {
       if (flaw == Flaw.CANNOT_BE_MADE_HERE) {
         throw new EnvironmentException("The disk self-test was interrupted.");
       }
+      directory = launch.directory();
       return new FakeCluster(FakeWorld.this, launch);
     }
   }

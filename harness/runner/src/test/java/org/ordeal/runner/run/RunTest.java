@@ -1,7 +1,5 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.history.GuaranteeStatus;
-import org.ordeal.history.GuaranteeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,6 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.GuaranteeKind;
+import org.ordeal.history.GuaranteeStatus;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
@@ -203,9 +203,14 @@ class RunTest {
   @Test
   void shouldPassOnceItHasSeenFilesExpire() {
     List<Path> old = new CopyOnWriteArrayList<>();
-    Progress deleting = line -> old.stream().limit(line.contains("expire") ? 1 : 0).forEach(file -> file.toFile().delete());
+    Progress deleting =
+        line ->
+            old.stream()
+                .limit(line.contains("expire") ? 1 : 0)
+                .forEach(file -> file.toFile().delete());
 
-    Results results = runWithOldStore(one -> old.add(Files.createFile(one.resolve("log0"))), deleting);
+    Results results =
+        runWithOldStore(one -> old.add(Files.createFile(one.resolve("log0"))), deleting);
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
     assertThat(results.tested(GuaranteeKind.EXPIRY)).isTrue();
@@ -213,14 +218,28 @@ class RunTest {
 
   @Test
   void shouldPassWithoutFaultDisksOnlyIfNobodyStatedSyncFlush() {
-    RunSpec plain = request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, 20);
+    RunSpec plain =
+        request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, 20);
 
-    Results unstated = runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, plain, _ -> {}, new Interruption()).results();
-    Results stated = runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, plain.withStatedFlush(), _ -> {}, new Interruption()).results();
+    Results unstated =
+        runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, plain, _ -> {}, new Interruption())
+            .results();
+    Results stated =
+        runWith(
+                new FakeWorld(Flaw.NONE),
+                Conduct.TAKES,
+                plain.withStatedFlush(),
+                _ -> {},
+                new Interruption())
+            .results();
 
     assertThat(unstated.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(unstated.reason()).contains("Not tested: the flush mode").doesNotContain("SYNC_FLUSH");
-    assertThat(unstated.guarantees()).map(GuaranteeStatus::kind).containsExactly(GuaranteeKind.values());
+    assertThat(unstated.reason())
+        .contains("Not tested: the flush mode")
+        .doesNotContain("SYNC_FLUSH");
+    assertThat(unstated.guarantees())
+        .map(GuaranteeStatus::kind)
+        .containsExactly(GuaranteeKind.values());
     assertThat(unstated.tested(GuaranteeKind.RESTART)).isTrue();
     assertThat(stated.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(stated.reason()).contains("asked to test the flush mode");
@@ -733,6 +752,7 @@ class RunTest {
     RunSpec plain = request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.KEEPS);
     RunSpec secret =
         plain.withCluster(plain.cluster().withProperties(Map.of("storePassword", "hunter2")));
+    FakeWorld world = new FakeWorld(Flaw.NONE);
     Progress logsIt =
         new Progress() {
           @Override
@@ -750,13 +770,17 @@ class RunTest {
             assertThatNoException()
                 .isThrownBy(
                     () ->
-                        Files.writeString(store.resolve("latest/nodes/n0/a.log"), "with hunter2"));
+                        Files.writeString(
+                            world.directory.resolve("nodes/n0/a.log"), "with hunter2"));
+            assertThat(store.resolve("latest/nodes/n0"))
+                .as("what kill -9 would leave")
+                .doesNotExist();
+            assertThat(store.resolve("latest/nodes/c0")).isNotEmptyDirectory();
           }
         };
 
     RunDirectory run =
-        runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, secret, logsIt, new Interruption())
-            .directory();
+        runWith(world, Conduct.TAKES, secret, logsIt, new Interruption()).directory();
 
     assertThat(SpecFile.read(run.file("spec.json"))).isEqualTo(SpecFile.withoutSecrets(secret));
     assertThat(run.node("n0").resolve("a.log")).hasContent("with *******");

@@ -1,6 +1,5 @@
 package org.ordeal.verdict.guarantee;
 
-import org.ordeal.model.configuration.Flush;
 import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
@@ -28,6 +27,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -131,7 +131,9 @@ public final class Guarantees {
     return guarantee(configuration, row.keeps(fault, hit), phrases);
   }
 
-  /** Returns a guarantee whose sentence claims nothing of SYNC_FLUSH, for a run that cannot test it. */
+  /**
+   * Returns a guarantee whose sentence claims nothing of SYNC_FLUSH, for a run that cannot test it.
+   */
   public static Guarantee withoutSyncFlush(Guarantee given) {
     String message = given.message().replace(" with " + Flush.SYNC.property(), "");
     return new Guarantee(given.keeps(), given.waived(), given.losesTo(), message);

@@ -302,7 +302,7 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, PASS", "20, UNKNOWN"})
+  @CsvSource({"1, PASS", "3, UNKNOWN", "20, UNKNOWN"})
   void shouldNotPassAGroupThatStartsAtTheEndAndNeverReadsAQueue(int sent, Verdict verdict) {
     join(ConsumerKind.PUSH, Filter.ALL, true, 1);
     at(1).on("t0-b-1").sent("other", 0);
@@ -455,7 +455,8 @@ class GroupsCheckTest {
     "10, 3, true, UNKNOWN",
     "30, 50, false, FAIL"
   })
-  void shouldOweAGroupThatStartsAtTheEndWhatWasSentAfterItHadJoined(int sent, @Nullable Integer rebalanced, boolean fault, Verdict verdict) {
+  void shouldOweAGroupThatStartsAtTheEndWhatWasSentAfterItHadJoined(
+      int sent, @Nullable Integer rebalanced, boolean fault, Verdict verdict) {
     join(ConsumerKind.PUSH, Filter.ALL, true, 1);
     if (rebalanced != null && rebalanced < sent) {
       at(rebalanced).on(group.group()).done("rebalance", "t0", "t0");

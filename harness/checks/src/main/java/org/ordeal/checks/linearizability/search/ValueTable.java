@@ -66,6 +66,6 @@ public final class ValueTable {
 
   /** Returns the value with this id as a short text. */
   public String show(int id) {
-    return Values.show(values.get(id));
+    return ValueText.show(values.get(id));
   }
 }

@@ -15,7 +15,7 @@ class ValueTableTest {
     int[] numbers = texts.stream().mapToInt(table::idOf).toArray();
     assertThat(numbers).doesNotHaveDuplicates();
     for (int i = 0; i < numbers.length; i++) {
-      assertThat(table.show(numbers[i])).isEqualTo(Values.show(texts.get(i)));
+      assertThat(table.show(numbers[i])).isEqualTo(ValueText.show(texts.get(i)));
       assertThat(table.idOf(texts.get(i))).isEqualTo(numbers[i]);
     }
   }

@@ -3,11 +3,11 @@ package org.ordeal.checks.linearizability.search;
 import org.jspecify.annotations.Nullable;
 
 /** Values as text, short enough for one line. */
-public final class Values {
+public final class ValueText {
 
   private static final int MAX_LENGTH = 80;
 
-  private Values() {}
+  private ValueText() {}
 
   public static String show(@Nullable Object value) {
     String text = value instanceof String string ? "\"" + string + "\"" : String.valueOf(value);
