@@ -77,10 +77,10 @@ public final class FakeWorld {
   /** Waits in which n0 does not serve, and whether it uses a processor meanwhile. */
   final AtomicInteger waitsForStart = new AtomicInteger();
 
-  /** Writes the old files of a store. The first probe is in the file log1. */
   /** The directory in which the nodes were launched. */
   volatile Path directory = Path.of("");
 
+  /** Writes the old files of a store. The first probe is in the file log1. */
   volatile ThrowingConsumer<Path> fillStore = store -> Files.writeString(store.resolve("log0"), "");
 
   volatile String leader = "n0";
