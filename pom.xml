@@ -41,8 +41,8 @@
     <module>harness/checks</module>
     <module>faults</module>
     <module>workloads</module>
-    <module>reports</module>
     <module>harness/model</module>
+    <module>reports</module>
     <module>harness/verdict</module>
     <module>harness/findings</module>
     <module>harness/gate</module>

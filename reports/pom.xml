@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-history</artifactId>
+      <artifactId>ordeal-model</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>

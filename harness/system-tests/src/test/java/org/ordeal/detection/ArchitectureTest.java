@@ -30,7 +30,7 @@ class ArchitectureTest {
           Map.entry("history", List.of()),
           Map.entry("checks", List.of("history")),
           Map.entry("faults", List.of("history")),
-          Map.entry("reports", List.of("history")),
+          Map.entry("reports", List.of("model")),
           Map.entry("model", List.of("history")),
           Map.entry("workloads", List.of("checks")),
           Map.entry("verdict", List.of("checks", "model")),
