@@ -36,6 +36,7 @@ final class BareCluster implements AutoCloseable, Addresses {
   private final Path directory;
   private final Map<String, Integer> ports = new HashMap<>();
   private final List<Process> processes = new ArrayList<>();
+  private final List<Process> brokers = new ArrayList<>();
   private final List<PlannedNode> nameServers;
   private int nextPort;
 
@@ -82,6 +83,7 @@ final class BareCluster implements AutoCloseable, Addresses {
     List<String> command = new ArrayList<>(launcher);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(program.jvmFlags());
+    command.add("-XX:-UseDynamicNumberOfCompilerThreads"); // See brokerCpuSeconds.
     command.add("-Djdk.net.hosts.file=" + hosts);
     command.add("-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")));
     command.add("-cp");
@@ -98,6 +100,34 @@ final class BareCluster implements AutoCloseable, Addresses {
             .redirectOutput(home.resolve("console").toFile());
     builder.environment().putAll(program.environment());
     processes.add(builder.start());
+    if (member.kind() == NodeKind.BROKER) {
+      brokers.add(processes.getLast());
+    }
+  }
+
+  /**
+   * Returns the processor time of all brokers so far. It includes the kernel and the garbage
+   * collector, but not the JIT compilers, whose work ends some minutes after a start.
+   */
+  double brokerCpuSeconds() throws IOException {
+    double seconds = 0;
+    for (Process broker : brokers) {
+      Path process = Path.of("/proc/" + broker.pid());
+      seconds += StartAndFailover.cpuSeconds(process);
+      try (var threads = Files.list(process.resolve("task"))) {
+        seconds -=
+            threads.filter(BareCluster::compiles).mapToDouble(StartAndFailover::cpuSeconds).sum();
+      }
+    }
+    return seconds;
+  }
+
+  private static boolean compiles(Path thread) {
+    try {
+      return Files.readString(thread.resolve("comm")).contains("CompilerThre");
+    } catch (IOException ended) {
+      return false;
+    }
   }
 
   /** As clients take them. */

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.consumer.AckCallback;
 import org.apache.rocketmq.client.consumer.AckResult;
@@ -60,7 +61,8 @@ public final class BrokerSpeed {
   private static final int LARGE_TOPICS = 8;
   private static final int LARGE_QUEUES = 1000;
   private static final int MAX_REFUSALS = 100;
-  private static final long WARM_UP_MILLIS = 50_000;
+  private static final long WARM_UP_MILLIS = Long.getLong("ordeal.warmUp", 50) * 1000;
+  private static final Pattern CELLS = Pattern.compile(System.getProperty("ordeal.cells", ""));
   private static final long START_MILLIS = 90_000;
   private static final int SEND_MILLIS = 10_000;
   private static final long INVISIBLE_MILLIS = 60_000;
@@ -96,6 +98,29 @@ public final class BrokerSpeed {
   }
 
   /**
+   * One row of the table.
+   *
+   * @param warmUpSlices not measured: whoever came first would pay for the client's compilation
+   */
+  private record Cell(String name, Load load, int warmUpSlices) {}
+
+  /** Sums over the slices of one side. */
+  private record Cost(long messages, double seconds, double cpuSeconds) {
+    Cost plus(Cost other) {
+      return new Cost(
+          messages + other.messages, seconds + other.seconds, cpuSeconds + other.cpuSeconds);
+    }
+
+    double perSecond() {
+      return messages / seconds;
+    }
+
+    double cpuMicros() {
+      return cpuSeconds * 1e6 / messages;
+    }
+  }
+
+  /**
    * Measures all cells and prints a table; with a system alone, only fetches what it is made of,
    * since a JVM with a hosts file of its own knows no other host. The hosts file that {@code
    * jdk.net.hosts.file} names must call every node 127.0.0.1; the clusters live beside it.
@@ -120,8 +145,14 @@ public final class BrokerSpeed {
             (long) (Double.parseDouble(arguments[2]) * 1000),
             Long.parseLong(arguments[3]));
     System.out.printf(
-        "%-10s %-6s %-30s %14s %14s %7s%n",
-        "topology", "flush", "cell", arguments[0], arguments[1], "ratio");
+        "%-8s %-6s %-32s %10s %14s %6s %28s%n",
+        "topology",
+        "flush",
+        "cell, messages a second",
+        arguments[0],
+        arguments[1],
+        "ratio",
+        "CPU for each, µs, and ratio");
     for (String topology : arguments[4].split(",")) {
       for (String flush : arguments[5].split(",")) {
         speed.compare(
@@ -176,29 +207,33 @@ public final class BrokerSpeed {
 
   private void measure(Topology topology, Flush flush, List<Side> sides, String store)
       throws Exception {
+    List<Cell> cells = new ArrayList<>();
+    long slice = cellMillis / SLICES;
     for (int body : BODIES) {
       for (int threads : THREADS) {
-        row(
-            topology,
-            flush,
-            store + "send %d B, %d thread%s".formatted(body, threads, threads == 1 ? "" : "s"),
-            alternate(sides, side -> send(side, body, threads, cellMillis / SLICES), SLICES));
+        String name = "send %d B, %d thread%s".formatted(body, threads, threads == 1 ? "" : "s");
+        cells.add(new Cell(name, side -> send(side, body, threads, slice), 0));
       }
     }
     if (messages > 0) {
-      // The client is common to both: whoever came first would pay for its compilation.
-      alternate(sides, side -> pull(side, 2 * cellMillis), 1);
-      row(
-          topology,
-          flush,
-          store + "pull",
-          alternate(sides, side -> pull(side, cellMillis / 2), SLICES));
-      alternate(sides, side -> pop(side, 2 * cellMillis), 1);
-      row(
-          topology,
-          flush,
-          store + "pop and ack",
-          alternate(sides, side -> pop(side, cellMillis / SLICES), SLICES));
+      cells.add(new Cell("pull", side -> pull(side, 2 * slice), SLICES));
+      cells.add(new Cell("pop and ack", side -> pop(side, slice), 2 * SLICES));
+    }
+    for (Cell cell : cells) {
+      if (CELLS.matcher(store + cell.name).find()) {
+        alternate(sides, cell.load, cell.warmUpSlices);
+        Cost[] costs = alternate(sides, cell.load, SLICES);
+        print(
+            topology,
+            flush,
+            store + cell.name,
+            new double[] {costs[0].perSecond(), costs[1].perSecond()},
+            "%10.2f %10.2f %6.2f"
+                .formatted(
+                    costs[0].cpuMicros(),
+                    costs[1].cpuMicros(),
+                    costs[0].cpuMicros() / costs[1].cpuMicros()));
+      }
     }
   }
 
@@ -280,20 +315,22 @@ public final class BrokerSpeed {
     return sides.stream().mapToDouble(side -> side.cluster.memoryMebibytes()).toArray();
   }
 
-  /** Messages a second of each side, slices by turns; the best slice is not taken, all are. */
-  private static double[] alternate(List<Side> sides, Load load, int slices) throws Exception {
-    double[] moved = new double[sides.size()];
-    double[] seconds = new double[sides.size()];
+  /** Runs the slices of both sides by turns; the best slice is not taken, all are. */
+  private static Cost[] alternate(List<Side> sides, Load load, int slices) throws Exception {
+    Cost[] costs = {new Cost(0, 0, 0), new Cost(0, 0, 0)};
     for (int slice = 0; slice < slices; slice++) {
       for (int turn = 0; turn < sides.size(); turn++) {
         // Every other round the other way about, so that neither always comes first.
         int i = slice % 2 == 0 ? turn : sides.size() - 1 - turn;
+        BareCluster cluster = sides.get(i).cluster;
+        double cpuBefore = cluster.brokerCpuSeconds();
         long began = System.nanoTime();
-        moved[i] += load.run(sides.get(i));
-        seconds[i] += (System.nanoTime() - began) / 1e9;
+        long moved = load.run(sides.get(i));
+        double seconds = (System.nanoTime() - began) / 1e9;
+        costs[i] = costs[i].plus(new Cost(moved, seconds, cluster.brokerCpuSeconds() - cpuBefore));
       }
     }
-    return new double[] {moved[0] / seconds[0], moved[1] / seconds[1]};
+    return costs;
   }
 
   private static long send(Side side, int bodyBytes, int threads, long millis) throws Exception {
@@ -488,14 +525,20 @@ public final class BrokerSpeed {
   }
 
   private static void row(Topology topology, Flush flush, String cell, double[] values) {
+    print(topology, flush, cell, values, "");
+  }
+
+  private static void print(
+      Topology topology, Flush flush, String cell, double[] values, String cpu) {
     System.out.printf(
-        "%-10s %-6s %-30s %14.0f %14.0f %7.2f   load %.0f%n",
+        "%-8s %-6s %-32s %10.0f %14.0f %6.2f %28s   load %.0f%n",
         topology.label(),
         flush.name().toLowerCase(Locale.ROOT),
         cell,
         values[0],
         values[1],
         values[0] / values[1],
+        cpu,
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
   }
 }

@@ -27,8 +27,12 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Selection;
+import org.ordeal.faults.network.PartitionFault;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Flush;
@@ -36,9 +40,9 @@ import org.ordeal.model.configuration.Topology;
 
 /**
  * Measures how long a cluster of three brokers and three NameServers takes from launch to the first
- * acknowledged send, and from kill -9 of the leader to the next acknowledged send: {@code
- * StartAndFailover ROUNDS SYSTEM...}. With the variable {@code TOPOLOGY=single}: the start of one
- * broker and one NameServer, with the settings of a run.
+ * acknowledged send, and from a partition and from kill -9 of the leader to the next acknowledged
+ * send: {@code StartAndFailover ROUNDS SYSTEM...}. With the variable {@code TOPOLOGY=single}: the
+ * start of one broker and one NameServer, with the settings of a run.
  *
  * <p>A send is one SEND_MESSAGE request, tried at every living broker in turn until one
  * acknowledges it. So it is the cluster that is measured, not how often a client looks for routes.
@@ -47,6 +51,7 @@ public final class StartAndFailover {
 
   private static final int SEND_MESSAGE = 10;
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration REJOIN = Duration.ofSeconds(5);
   private static final long PAUSE_MILLIS = 100;
 
   /** Columns of a round. */
@@ -55,6 +60,7 @@ public final class StartAndFailover {
   private static final int CPU = 1;
   private static final int FAILOVER = 2;
   private static final int MEMORY = 3;
+  private static final int PARTITION = 4;
   private static final Duration ROUND_TIMEOUT = Duration.ofMinutes(1);
 
   private StartAndFailover() {}
@@ -70,25 +76,39 @@ public final class StartAndFailover {
           double[] row = round(Systems.resolve(name, System.err::println));
           measured.get(name).add(row);
           System.err.printf(
-              "round %d  %-20s start %.2f s (CPU %.2f s)  fail-over %.2f s  memory %.0f MiB  load"
+              "round %d  %-20s start %.2f s (CPU %.2f s)  partition %.2f s  kill %.2f s  memory %.0f MiB  load"
                   + " %.1f%n",
-              round, name, row[START], row[CPU], row[FAILOVER], row[MEMORY], load());
+              round,
+              name,
+              row[START],
+              row[CPU],
+              row[PARTITION],
+              row[FAILOVER],
+              row[MEMORY],
+              load());
         } catch (ClusterException | FaultException | IllegalStateException e) {
           System.err.printf("round %d  %-20s failed: %s%n", round, name, e.getMessage());
         }
       }
     }
     System.out.printf(
-        "%-20s %-7s %-18s %-18s %-18s %s%n",
-        "median (max)", "rounds", "start, s", "CPU of start, s", "fail-over, s", "memory, MiB");
+        "%-20s %-7s %-18s %-18s %-18s %-18s %s%n",
+        "median (max)",
+        "rounds",
+        "start, s",
+        "CPU of start, s",
+        "partition, s",
+        "kill, s",
+        "memory, MiB");
     measured.forEach(
         (name, rows) ->
             System.out.printf(
-                "%-20s %-7s %-18s %-18s %-18s %s%n",
+                "%-20s %-7s %-18s %-18s %-18s %-18s %s%n",
                 name,
                 rows.size() + "/" + rounds,
                 summary(rows, START),
                 summary(rows, CPU),
+                summary(rows, PARTITION),
                 summary(rows, FAILOVER),
                 summary(rows, MEMORY)));
     if (measured.values().stream().anyMatch(rows -> rows.size() < rounds)) {
@@ -149,21 +169,43 @@ public final class StartAndFailover {
                     launched,
                     Provisions.NONE,
                     line -> {}))) {
-      untilAcknowledged(cluster);
+      untilAcknowledged(cluster, "");
       double start = seconds(launched);
       double cpu = sum(cluster, StartAndFailover::cpuSeconds);
       double memory = sum(cluster, StartAndFailover::memoryMebibytes);
       if (single) {
-        return new double[] {start, cpu, Double.NaN, memory};
+        return new double[] {start, cpu, Double.NaN, memory, Double.NaN};
       }
+      double partition = afterPartition(cluster);
       String leader = Selection.leaderOf(cluster, "g0");
       long killed = System.nanoTime();
       cluster.node(leader).kill();
-      untilAcknowledged(cluster);
-      return new double[] {start, cpu, seconds(killed), memory};
+      untilAcknowledged(cluster, leader);
+      return new double[] {start, cpu, seconds(killed), memory, partition};
     } finally {
       delete(directory);
     }
+  }
+
+  /** Returns the seconds to the next leader's acknowledgement, and lets the old leader rejoin. */
+  private static double afterPartition(RunningCluster cluster)
+      throws FaultException, InterruptedException {
+    String leader = Selection.leaderOf(cluster, "g0");
+    Injection partition =
+        new PartitionFault()
+            .inject(
+                cluster,
+                new InjectionRequest(
+                    "partition", FaultTarget.LEADER, List.of(leader), Map.of(), 1, List.of(), 0));
+    long injected = System.nanoTime();
+    // The injection returns after it has probed the links.
+    double probing = (cluster.nanos() - partition.startNanos()) / 1e9;
+    untilAcknowledged(cluster, leader);
+    double seconds = probing + seconds(injected);
+    partition.heal();
+    Thread.sleep(REJOIN);
+    untilAcknowledged(cluster, "");
+    return seconds;
   }
 
   private static double sum(RunningCluster cluster, ToDoubleFunction<Path> measure) {
@@ -174,7 +216,7 @@ public final class StartAndFailover {
   }
 
   /** User and system time so far; the kernel counts it in hundredths of a second. */
-  private static double cpuSeconds(Path process) {
+  static double cpuSeconds(Path process) {
     try {
       String stat = Files.readString(process.resolve("stat"));
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
@@ -196,11 +238,13 @@ public final class StartAndFailover {
     }
   }
 
-  private static void untilAcknowledged(RunningCluster cluster) throws InterruptedException {
+  private static void untilAcknowledged(RunningCluster cluster, String oldLeader)
+      throws InterruptedException {
     long deadline = System.nanoTime() + ROUND_TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       for (ClusterNode node : cluster.nodes()) {
         if (node.member().kind() == NodeKind.BROKER
+            && !node.name().equals(oldLeader)
             && node.state() == NodeState.RUNNING
             && node.address().isPresent()
             && acknowledged(node.address().get())) {
