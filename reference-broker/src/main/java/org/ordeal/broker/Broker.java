@@ -148,7 +148,21 @@ public final class Broker implements AutoCloseable {
     }
   }
 
+  /**
+   * Serves Apache's second port too, which the dashboard and clients before 4.5 dial by default.
+   */
+  private void listenForVipClients() {
+    var first = server.address();
+    try {
+      server.listenAlso(
+          new InetSocketAddress(node.settings().listen().getAddress(), first.getPort() - 2));
+    } catch (IOException | IllegalArgumentException e) {
+      log.warn("Clients with vipChannelEnabled=true cannot connect: {}", e.getMessage());
+    }
+  }
+
   private void run() {
+    listenForVipClients();
     node.replica().onRoleChange(this::roleChanged);
     registrar.start();
     if (node.settings().timers().enabled()) {

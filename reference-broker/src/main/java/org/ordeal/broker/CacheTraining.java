@@ -162,10 +162,15 @@ public final class CacheTraining {
   private static List<Integer> freePorts(int count) throws IOException {
     var sockets = new ArrayList<ServerSocket>();
     try {
-      for (int i = 0; i < count; i++) {
+      var ports = new ArrayList<Integer>();
+      while (ports.size() < count) {
         sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        int port = sockets.getLast().getLocalPort();
+        if (!ports.contains(port - 2) && !ports.contains(port + 2)) { // A broker takes two.
+          ports.add(port);
+        }
       }
-      return sockets.stream().map(ServerSocket::getLocalPort).toList();
+      return ports;
     } finally {
       for (var socket : sockets) {
         socket.close();

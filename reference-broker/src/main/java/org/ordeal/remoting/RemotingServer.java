@@ -12,12 +12,23 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Accepts connections and serves their requests. */
-public record RemotingServer(Channel listener, ChannelGroup connections) implements AutoCloseable {
+public final class RemotingServer implements AutoCloseable {
   private static final int BACKLOG = 1024;
+
+  private final ServerBootstrap bootstrap;
+  private final ChannelGroup connections;
+  private final List<Channel> listeners = new CopyOnWriteArrayList<>();
+
+  private RemotingServer(ServerBootstrap bootstrap, ChannelGroup connections) {
+    this.bootstrap = bootstrap;
+    this.connections = connections;
+  }
 
   /**
    * Listens from now on.
@@ -60,6 +71,17 @@ public record RemotingServer(Channel listener, ChannelGroup connections) impleme
                     onConnect.accept(pipeline.install(channel));
                   }
                 });
+    var server = new RemotingServer(bootstrap, group);
+    server.listenAlso(address);
+    return server;
+  }
+
+  /**
+   * Serves one more address, within the same limits.
+   *
+   * @throws IOException with a message, when the address cannot be had
+   */
+  public void listenAlso(InetSocketAddress address) throws IOException {
     var bound = bootstrap.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException(
@@ -67,17 +89,17 @@ public record RemotingServer(Channel listener, ChannelGroup connections) impleme
               .formatted(address.getHostString(), address.getPort(), bound.cause().getMessage()),
           bound.cause());
     }
-    return new RemotingServer(bound.channel(), group);
+    listeners.add(bound.channel());
   }
 
-  /** Returns where it listens. */
+  /** Returns its first address. */
   public InetSocketAddress address() {
-    return (InetSocketAddress) listener.localAddress();
+    return (InetSocketAddress) listeners.getFirst().localAddress();
   }
 
   @Override
   public void close() {
-    listener.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
+    listeners.forEach(listener -> listener.close().awaitUninterruptibly(2, TimeUnit.SECONDS));
     connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
   }
 }

@@ -18,7 +18,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
+import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
@@ -120,6 +122,30 @@ class ApacheClientIT {
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void shouldServeClientsOnTheVipChannel() throws Exception {
+    var topic = topic(1);
+    var sender = new DefaultMQProducer("vip-producers");
+    var puller = new DefaultMQPullConsumer("vip-consumers");
+    for (ClientConfig client : List.of(sender, puller)) {
+      client.setNamesrvAddr(cluster.nameServerAddresses());
+      client.setInstanceName("vip");
+      client.setVipChannelEnabled(true);
+    }
+    sender.start();
+    puller.start();
+    try {
+      var queue = sender.send(new Message(topic, bytes("urgent")), 10_000).getMessageQueue();
+
+      assertThat(puller.maxOffset(queue)).isEqualTo(1);
+      assertThat(puller.pull(queue, "*", 0, 1).getMsgFoundList().getFirst().getBody())
+          .isEqualTo(bytes("urgent"));
+    } finally {
+      puller.shutdown();
+      sender.shutdown();
+    }
   }
 
   @Test

@@ -33,8 +33,9 @@ public final class FreePorts {
     int end = Math.max(LOWEST + 1_000, firstEphemeral());
     Set<Integer> found = new LinkedHashSet<>();
     while (found.size() < count) {
-      int port = LOWEST + NEXT.getAndIncrement() % (end - LOWEST);
-      if (!found.contains(port) && isFree(port)) {
+      // A broker also listens two ports below its own.
+      int port = LOWEST + NEXT.getAndIncrement() % ((end - LOWEST) / 3) * 3 + 2;
+      if (!found.contains(port) && isFree(port) && isFree(port - 2)) {
         found.add(port);
       }
     }

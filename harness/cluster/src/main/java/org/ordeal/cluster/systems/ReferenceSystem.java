@@ -58,7 +58,10 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
 
   @Override
   public List<Port> ports(ClusterSpec spec, PlannedNode node) {
-    return PORTS.needed(spec, node);
+    // A group of one listens for no peers.
+    return PORTS.of(spec, node).stream()
+        .filter(port -> spec.nodes() > 1 || !port.equals(PORTS.raft()))
+        .toList();
   }
 
   @Override
