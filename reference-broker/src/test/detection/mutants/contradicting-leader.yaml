@@ -16,6 +16,10 @@ code:
         if (first != null) {
           org.ordeal.mutants.Reached.mark();
         }
+    # Else the members would wait for the one that still has the entries.
+    - file: BrokerSettings.java
+      find: '"ordealPeerWaitSeconds", 30,'
+      replace: '"ordealPeerWaitSeconds", 0,'
 run:
   cluster: {flush: async}
   load: {workload: durability}

@@ -12,6 +12,10 @@ code:
     - file: LogRecovery.java
       find: while (keepsGaps &&
       replace: while (options.peers() == null &&
+    # Else the members would wait for the one that still has the entries.
+    - file: BrokerSettings.java
+      find: '"ordealPeerWaitSeconds", 30,'
+      replace: '"ordealPeerWaitSeconds", 0,'
 run:
   load: {workload: durability}
   requirement: keeps

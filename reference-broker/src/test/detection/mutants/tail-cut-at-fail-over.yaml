@@ -14,6 +14,10 @@ code:
       replace: |
         return org.ordeal.mutants.TailCut.atFailOver(
             config.directory(), () -> new JRaftReplica(config, new FileSystemDisk()));
+    # Else the members would wait for the one that still has the entries.
+    - file: BrokerSettings.java
+      find: '"ordealPeerWaitSeconds", 30,'
+      replace: '"ordealPeerWaitSeconds", 0,'
 run:
   cluster: {flush: async}
   load: {workload: durability, rate: 100}

@@ -22,6 +22,10 @@ code:
       replace: |
         logStorage.leads = () -> roles.view().leads();
         this.appends = new PendingAppends(
+    # Else the members would wait for the one that still has the entries.
+    - file: BrokerSettings.java
+      find: '"ordealPeerWaitSeconds", 30,'
+      replace: '"ordealPeerWaitSeconds", 0,'
 run:
   load: {workload: durability}
   faults:

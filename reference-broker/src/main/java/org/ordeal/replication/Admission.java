@@ -1,15 +1,16 @@
 package org.ordeal.replication;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.Identity.Standing;
 import org.ordeal.replication.PeerMessage.Kind;
+import org.ordeal.replication.PeerSurvey.Progress;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.slf4j.Logger;
@@ -41,6 +42,9 @@ import org.slf4j.LoggerFactory;
  * no leader and waits; what it had acknowledged may be on the others, and only an operator may
  * decide to give that up.
  *
+ * <p>A member whose store is not empty starts JRaft when all others have told it how far they are
+ * ({@link PeerSurvey}), or when it has waited for {@link ReplicaConfig.Elections#peerWait}.
+ *
  * <p>The idea that a vote belongs to a store and not to a name is that of Kafka's KIP-853
  * (directory ids); etcd refuses in the same way ("has already been bootstrapped"), though only
  * where it reaches another member.
@@ -57,14 +61,16 @@ final class Admission implements AutoCloseable {
     /**
      * @param first the members of its first configuration: the founders, or nobody
      * @param founding whether the group has never run before
+     * @param others how far the other members were at this member's start
      */
-    void start(List<Member> first, boolean founding) throws IOException;
+    void start(List<Member> first, boolean founding, Progress others) throws IOException;
   }
 
   private final ReplicaConfig config;
   private final Identity identity;
   private final PeerCalls calls;
-  private final Consumer<String> failed;
+  private final RoleBoard roles;
+  private final PeerSurvey survey = new PeerSurvey();
   private final List<Member> others;
   private final Set<String> acquainted = new HashSet<>();
 
@@ -73,15 +79,19 @@ final class Admission implements AutoCloseable {
 
   private @Nullable NodeStarter starter;
   private @Nullable Thread asking;
+
+  /** The other members by the log, which may differ from those of the settings. */
+  private volatile List<PeerId> voters = List.of();
+
+  private volatile boolean surveyed;
+  private volatile boolean started;
+  private final long begunNanos = System.nanoTime();
   private volatile boolean closed;
   private long lastLogged = System.nanoTime() - LOG_INTERVAL_NANOS / 2;
 
-  /**
-   * @param failed told when this member cannot take part, with a reason
-   */
-  Admission(ReplicaConfig config, Identity identity, PeerCalls calls, Consumer<String> failed) {
+  Admission(ReplicaConfig config, Identity identity, PeerCalls calls, RoleBoard roles) {
     this.config = config;
-    this.failed = failed;
+    this.roles = roles;
     this.identity = identity;
     this.calls = calls;
     this.others =
@@ -89,20 +99,18 @@ final class Admission implements AutoCloseable {
   }
 
   /**
-   * Starts JRaft at once where this store may take part, and goes on asking where it may not yet.
+   * Has JRaft started as soon as this store may take part, and asks the others until then.
+   *
+   * @param peers the other members by the log
    */
-  synchronized void begin(NodeStarter how) throws IOException {
+  synchronized void begin(NodeStarter how, List<PeerId> peers) throws IOException {
     if (closed) {
       return;
     }
     starter = how;
-    switch (identity.standing()) {
-      case MEMBER -> {
-        how.start(config.members(), false);
-        return;
-      }
-      case JOINING -> how.start(List.of(), false);
-      case FRESH -> {}
+    voters = peers;
+    if (surveyed) {
+      startAgain();
     }
     if (asking == null || !asking.isAlive()) {
       acquainted.clear();
@@ -110,8 +118,76 @@ final class Admission implements AutoCloseable {
     }
   }
 
+  /** Keeps JRaft from being started until the next {@link #begin}. */
+  synchronized void suspend() {
+    starter = null;
+    started = false;
+  }
+
+  /** Returns whether this member can be elected, now or after its start. */
+  boolean mayLead() {
+    return identity.standing() == Standing.MEMBER && roles.view().failure() == null;
+  }
+
+  private synchronized void start(List<Member> first, boolean founding) throws IOException {
+    if (!closed && !started && starter != null) {
+      started = true;
+      surveyed = true;
+      starter.start(first, founding, survey.furthest());
+    }
+  }
+
+  private synchronized void startAgain() throws IOException {
+    surveyed = true;
+    switch (identity.standing()) {
+      case MEMBER -> start(config.members(), false);
+      case JOINING -> start(List.of(), false);
+      case FRESH -> {}
+    }
+  }
+
+  List<String> awaitedPeers() {
+    return survey.missing(voters).stream().map(peer -> RaftGroup.idOf(config, peer)).toList();
+  }
+
+  /** Asks the members that have not answered, and returns whether to go on without more. */
+  private boolean survey() throws InterruptedException {
+    for (var peer : survey.missing(voters)) {
+      var answer = closed ? null : calls.call(peer, message(Kind.ASK, ""), CALL_MILLIS);
+      if (answer != null && answer.kind() == Kind.KNOWN) {
+        survey.add(peer, Progress.decode(answer.reason()));
+      }
+    }
+    var missing = awaitedPeers();
+    if (missing.isEmpty()) {
+      return true;
+    }
+    var limit = config.elections().peerWait();
+    if (System.nanoTime() - begunNanos >= limit.toNanos()) {
+      LOG.warn(
+          "No answer from {} within {} s: this member takes part nevertheless. Acknowledged messages may be lost if its store was restored from a backup.",
+          missing,
+          limit.toSeconds());
+      return true;
+    }
+    if (isLogDue()) {
+      LOG.info(
+          "This member waits up to {} s for {}, in case its store is an old copy (ordealPeerWaitSeconds).",
+          limit.toSeconds(),
+          missing);
+    }
+    return false;
+  }
+
   private void run() {
     try {
+      while (!closed && !surveyed && identity.standing() != Standing.FRESH) {
+        if (survey()) {
+          startAgain();
+        } else {
+          pause(ASK_PAUSE_MILLIS);
+        }
+      }
       while (!closed && identity.standing() != Standing.MEMBER) {
         var founder = identity.standing() == Standing.FRESH && mayFound();
         if (closed) {
@@ -129,7 +205,7 @@ final class Admission implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      failed.accept("It cannot take part: " + e.getMessage());
+      roles.failed("It cannot take part: " + e.getMessage());
     }
   }
 
@@ -152,6 +228,7 @@ final class Admission implements AutoCloseable {
         continue;
       }
       identity.meet(other.id(), answer.incarnation());
+      survey.add(RaftGroup.peer(other), Progress.decode(answer.reason()));
       if (answer.about().equals(identity.incarnation())) {
         acquainted.add(other.id());
       } else if (refused == null) {
@@ -180,9 +257,16 @@ final class Admission implements AutoCloseable {
     return refused != null;
   }
 
-  private void log(String reason) {
-    if (System.nanoTime() - lastLogged > LOG_INTERVAL_NANOS) {
+  private boolean isLogDue() {
+    var due = System.nanoTime() - lastLogged > LOG_INTERVAL_NANOS;
+    if (due) {
       lastLogged = System.nanoTime();
+    }
+    return due;
+  }
+
+  private void log(String reason) {
+    if (isLogDue()) {
       LOG.info("This member ({}), whose store is empty or incomplete, {}", config.self(), reason);
     }
   }
@@ -193,7 +277,7 @@ final class Admission implements AutoCloseable {
     }
     identity.become(Standing.MEMBER);
     LOG.info("All members have met: {} is a founder of {}.", config.self(), config.group());
-    starter.start(config.members(), true);
+    start(config.members(), true);
   }
 
   private void askToBeTakenIn() throws InterruptedException, IOException {
@@ -215,10 +299,21 @@ final class Admission implements AutoCloseable {
     return new PeerMessage(kind, config.group(), config.self(), identity.incarnation(), about, "");
   }
 
+  /** Reads how far this member is. */
+  interface ProgressSource {
+    Progress read() throws IOException;
+  }
+
   /** Answers who asks. */
-  PeerMessage answer(PeerMessage asked) {
+  PeerMessage answer(PeerMessage asked, ProgressSource progress) {
     try {
-      return message(Kind.KNOWN, identity.meet(asked.member(), asked.incarnation()));
+      return new PeerMessage(
+          Kind.KNOWN,
+          config.group(),
+          config.self(),
+          identity.incarnation(),
+          identity.meet(asked.member(), asked.incarnation()),
+          progress.read().encode());
     } catch (IOException e) {
       return refusal("The store cannot be written: " + e.getMessage());
     }
@@ -236,11 +331,11 @@ final class Admission implements AutoCloseable {
       if (identity.standing() == Standing.FRESH) {
         identity.become(Standing.JOINING);
         LOG.info("{} is being taken in by {}.", config.self(), told.member());
-        starter.start(List.of(), false);
+        start(List.of(), false);
       }
       return message(Kind.MEMBER, "");
     } catch (IOException e) {
-      failed.accept("It cannot take part: " + e.getMessage());
+      roles.failed("It cannot take part: " + e.getMessage());
       return refusal("It did not start: " + e.getMessage());
     }
   }

@@ -2,6 +2,7 @@ package org.ordeal.replication;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -41,6 +42,7 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
   record Contradiction(long index, long entryTerm, long leaderTerm) {}
 
   private final ReplicaStore store;
+  private final ElectionGuard elections;
   private final LongSupplier term;
   private final Consumer<Contradiction> contradicted;
   private final AtomicBoolean rollingBack = new AtomicBoolean();
@@ -54,10 +56,12 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
   CommittedGuard(
       Executor executor,
       ReplicaStore store,
+      ElectionGuard elections,
       LongSupplier term,
       Consumer<Contradiction> contradicted) {
     super(executor);
     this.store = store;
+    this.elections = elections;
     this.term = term;
     this.contradicted = contradicted;
   }
@@ -74,6 +78,9 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
     if (!node.getNodeState().isActive()) {
       return super.processRequest0(service, request, done);
     }
+    if (request.getTerm() >= term.getAsLong()) {
+      elections.heardLeader(ElectionGuard.isOpen(done.getRpcCtx().getConnection())::get);
+    }
     if (rollingBack.get()) {
       return refusal();
     }
@@ -89,6 +96,14 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
       }
     }
     return super.processRequest0(service, request, done);
+  }
+
+  @Override
+  public void onClosed(String remoteAddress, Connection connection) {
+    if (connection != null) {
+      ElectionGuard.isOpen(connection).set(false);
+    }
+    super.onClosed(remoteAddress, connection);
   }
 
   private static Message refusal() {

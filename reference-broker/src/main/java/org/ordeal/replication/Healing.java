@@ -77,7 +77,7 @@ final class Healing implements AutoCloseable {
   private void join(Identity member) throws IOException {
     var known = blocking;
     blocking = null;
-    group.stop();
+    group.leave();
     if (store.log().failure() != null) {
       return;
     }

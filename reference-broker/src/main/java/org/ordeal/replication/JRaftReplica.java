@@ -107,7 +107,7 @@ final class JRaftReplica implements Replica {
       if (identity == null || calls == null) {
         group.startAlone();
       } else {
-        var admission = new Admission(config, identity, calls, roles::failed);
+        var admission = new Admission(config, identity, calls, roles);
         group.listen(admission, membership, this::contradicted);
       }
     } catch (IOException | RuntimeException e) {
@@ -139,6 +139,11 @@ final class JRaftReplica implements Replica {
   /** Returns whether the others know this member with another store. */
   boolean wasRefused() {
     return group.wasRefused();
+  }
+
+  /** Returns the members whose answer this one has awaited since its start. */
+  List<String> awaitedPeers() {
+    return group.awaitedPeers();
   }
 
   /** Returns the node for requests that only a leader makes. */

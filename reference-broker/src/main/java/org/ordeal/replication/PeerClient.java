@@ -3,11 +3,13 @@ package org.ordeal.replication;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * JRaft's client of bolt, which gives up a connection that is dead. Thread-safe.
@@ -26,8 +28,15 @@ final class PeerClient extends BoltRpcClient {
 
   private final Map<Endpoint, Long> deadSince = new ConcurrentHashMap<>();
 
+  private volatile Predicate<RequestVoteRequest> mayAskForVotes = _ -> false;
+
   PeerClient(com.alipay.remoting.rpc.RpcClient bolt) {
     super(bolt);
+  }
+
+  /** Lets requests for votes through that pass a test; until this call, none is sent. */
+  void guardVotes(Predicate<RequestVoteRequest> allowed) {
+    mayAskForVotes = allowed;
   }
 
   @Override
@@ -59,6 +68,9 @@ final class PeerClient extends BoltRpcClient {
       InvokeCallback callback,
       long timeout)
       throws InterruptedException, RemotingException {
+    if (request instanceof RequestVoteRequest vote && !mayAskForVotes.test(vote)) {
+      return; // To JRaft the request is lost, and it asks again after its next timeout.
+    }
     try {
       super.invokeAsync(endpoint, request, context, callback, timeout);
     } catch (RemotingException e) {

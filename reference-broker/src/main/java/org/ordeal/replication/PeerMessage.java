@@ -21,7 +21,8 @@ import java.io.Serializable;
  *
  * <pre>
  *   ASK      "I am member, of this incarnation: as which do you know me?"      anybody, to anybody
- *     KNOWN  "I am member, of this incarnation; I know you as about."          about is empty for "not at all"
+ *     KNOWN  "I am member, of this incarnation; I know you as about."          about is empty for "not at all";
+ *                                                                              reason has my term and log ({@link PeerSurvey})
  *   TAKE_IN  "I have no store; I am member; about: FRESH, or JOINING."         to whoever may lead
  *     WAIT   "not (yet): reason"
  *     MEMBER "the group has you among its members"

@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
-import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import java.io.IOException;
@@ -60,6 +59,7 @@ final class PeerServer {
       Member member,
       ExecutorService threads,
       CommittedGuard guard,
+      ElectionGuard elections,
       UnaryOperator<PeerMessage> answering)
       throws IOException {
     // As RaftRpcServerFactory does. A request that came before JRaft had told bolt how to read its
@@ -81,7 +81,7 @@ final class PeerServer {
               }
             });
         var server = new BoltRpcServer(bolt);
-        serveRaft(server, threads, guard);
+        serveRaft(server, threads, guard, elections);
         PeerCalls.serve(server, answering);
         if (server.init(null)) {
           return server;
@@ -107,16 +107,19 @@ final class PeerServer {
   }
 
   /**
-   * Registers JRaft's processors as {@code RaftRpcServerFactory} does, with the guard first and
+   * Registers JRaft's processors as {@code RaftRpcServerFactory} does, with the guards first and
    * without those of its command line.
    */
   private static void serveRaft(
-      BoltRpcServer server, ExecutorService threads, CommittedGuard guard) {
+      BoltRpcServer server,
+      ExecutorService threads,
+      CommittedGuard guard,
+      ElectionGuard elections) {
     server.registerConnectionClosedEventListener(guard);
     server.registerProcessor(guard);
     server.registerProcessor(new GetFileRequestProcessor(threads));
     server.registerProcessor(new InstallSnapshotRequestProcessor(threads));
-    server.registerProcessor(new RequestVoteRequestProcessor(threads));
+    server.registerProcessor(elections.processor(threads));
     server.registerProcessor(new PingRequestProcessor(threads));
     server.registerProcessor(new TimeoutNowRequestProcessor(threads));
     server.registerProcessor(new ReadIndexRequestProcessor(threads));

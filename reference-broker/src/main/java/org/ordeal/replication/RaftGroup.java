@@ -7,10 +7,12 @@ import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
@@ -25,9 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.CommittedGuard.Contradiction;
+import org.ordeal.replication.PeerSurvey.Progress;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.replication.state.ReplicaStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * JRaft's node with our storages, and the server that its peers talk to ({@link PeerServer}).
@@ -37,6 +42,7 @@ import org.ordeal.replication.state.ReplicaStore;
  * needs no server.
  */
 final class RaftGroup {
+  private static final Logger LOG = LoggerFactory.getLogger(RaftGroup.class);
   private static final int CLOSE_SECONDS = 10;
 
   private final ReplicaConfig config;
@@ -44,6 +50,7 @@ final class RaftGroup {
   private final ReplicaMachine machine;
   private final RaftLogStorage logStorage;
   private final PeerId self;
+  private final ElectionGuard elections;
   private @Nullable BoltRpcServer server;
   private @Nullable ExecutorService rpcThreads;
   private @Nullable Admission admission;
@@ -64,6 +71,7 @@ final class RaftGroup {
     this.machine = machine;
     this.logStorage = logStorage;
     this.self = peer(selfOf(config));
+    this.elections = new ElectionGuard(config.elections(), System::nanoTime);
   }
 
   static PeerId peer(Member member) {
@@ -99,10 +107,14 @@ final class RaftGroup {
     try {
       this.admission = admission;
       rpcThreads = PeerServer.threads(config.self());
-      guard = new CommittedGuard(rpcThreads, store, this::term, contradicted);
+      guard = new CommittedGuard(rpcThreads, store, elections, this::term, contradicted);
       server =
           PeerServer.listen(
-              selfOf(config), rpcThreads, guard, asked -> answer(admission, membership, asked));
+              selfOf(config),
+              rpcThreads,
+              guard,
+              elections,
+              asked -> answer(admission, membership, asked));
 
     } catch (IOException | RuntimeException e) {
       close();
@@ -112,7 +124,11 @@ final class RaftGroup {
 
   /** Starts the node as soon as this store may take part. */
   void join() throws IOException {
-    Objects.requireNonNull(admission).begin(this::startMember);
+    var logged = store.checkpoints().members(store.log());
+    var members =
+        logged.isEmpty() ? config.members().stream().map(RaftGroup::peer).toList() : logged;
+    Objects.requireNonNull(admission)
+        .begin(this::startMember, members.stream().filter(member -> !member.equals(self)).toList());
   }
 
   private PeerMessage answer(Admission admission, Membership membership, PeerMessage asked) {
@@ -120,7 +136,7 @@ final class RaftGroup {
       return admission.refusal("This is a member of %s.".formatted(config.group()));
     }
     return switch (asked.kind()) {
-      case ASK -> admission.answer(asked);
+      case ASK -> admission.answer(asked, () -> progress(admission));
       case TAKE_IN -> membership.takeIn(asked);
       case ADMIT -> admission.admit(asked);
       case RECORDS, BASE ->
@@ -130,7 +146,43 @@ final class RaftGroup {
     };
   }
 
-  private void startMember(List<Member> first, boolean founding) throws IOException {
+  /** Returns how far this member is, for the {@link PeerSurvey} of another. */
+  private Progress progress(Admission admission) throws IOException {
+    var known = votes;
+    if (known == null) {
+      known = voteFile();
+      var _ = known.isIntact(); // Reads the term.
+    }
+    var log = store.log();
+    var last = new LogId(log.lastIndex(), log.lastTerm());
+    if (node instanceof NodeImpl running && running.isLeader(false)) {
+      try { // Followers may acknowledge entries that the leader's disk does not have yet.
+        last = new LogId(running.getLastLogIndex(), known.getTerm());
+      } catch (IllegalStateException e) {
+        LOG.debug("JRaft has just stopped, so the log on disk counts.");
+      }
+    } else if (!admission.mayLead()) {
+      // Nobody could get the rest of this log, and no client has been told of it.
+      last = new LogId(store.applied().appliedIndex(), store.applied().appliedTerm());
+    }
+    return new Progress(known.getTerm(), last);
+  }
+
+  private VoteFile voteFile() {
+    return new VoteFile(
+        store.disk(),
+        config.directory().resolve(VoteFile.NAME),
+        store.log().lastTerm(),
+        config.members().size() == 1);
+  }
+
+  private void startMember(List<Member> first, boolean founding, Progress others)
+      throws IOException {
+    var vote = voteFile();
+    if (vote.isIntact()) {
+      vote.abstain(others.term(), self);
+    }
+    elections.require(others.log());
     startNode(first);
     var started = node;
     if (founding && started != null && first.getFirst().id().equals(config.self())) {
@@ -165,8 +217,14 @@ final class RaftGroup {
     }
   }
 
+  /** Stops JRaft, and keeps it from starting until the next {@link #join}. */
+  void leave() throws IOException {
+    Objects.requireNonNull(admission).suspend();
+    stop();
+  }
+
   /** Stops JRaft, and returns whether it was running. */
-  synchronized boolean stop() throws IOException {
+  private synchronized boolean stop() throws IOException {
     if (closed || shutDown() == null) {
       return false;
     }
@@ -184,6 +242,8 @@ final class RaftGroup {
     NodeManager.getInstance().addAddress(self.getEndpoint());
     try {
       node = RaftServiceFactory.createAndInitRaftNode(raftName(config.group()), self, options);
+      var service = (AbstractClientService) ((NodeImpl) node).getRpcService();
+      ((PeerClient) service.getRpcClient()).guardVotes(elections::allows);
     } catch (RuntimeException e) {
       NodeManager.getInstance().removeAddress(self.getEndpoint());
       throw new IOException(
@@ -204,15 +264,24 @@ final class RaftGroup {
     raft.setSync(config.storage().flush() == ReplicaConfig.Flush.SYNC);
     raft.setSyncMeta(true);
     raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
-    raft.setMaxElectionDelayMs((int) Math.max(100, config.electionTimeout().toMillis() * 2 / 3));
+    raft.setMaxElectionDelayMs(
+        (int) Math.max(100, config.elections().timeout().toMillis() * 2 / 3));
     raft.setDisruptorBufferSize(8192);
     raft.setMaxLogsInMemoryBytes(32 << 20);
     // Each request to a slow follower holds a copy of its entries; the default is 256 requests.
     raft.setMaxReplicatorInflightMsgs(16);
     raft.setApplyBatch(128);
     raft.setOpenStatistics(false);
-    var options = new NodeOptions();
-    options.setElectionTimeoutMs((int) config.electionTimeout().toMillis());
+    var timeoutMillis = (int) config.elections().timeout().toMillis();
+    var options =
+        new NodeOptions() {
+          // A leader without answers steps down after this time. No read relies on the lease.
+          @Override
+          public int getLeaderLeaseTimeoutMs() {
+            return ElectionGuard.PATIENCE * timeoutMillis;
+          }
+        };
+    options.setElectionTimeoutMs(timeoutMillis);
     options.setFsm(machine);
     options.setInitialConf(new Configuration(first.stream().map(RaftGroup::peer).toList()));
     options.setLogUri(config.commitLogDirectory().toString());
@@ -240,12 +309,7 @@ final class RaftGroup {
 
       @Override
       public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
-        var file =
-            new VoteFile(
-                store.disk(),
-                config.directory().resolve(VoteFile.NAME),
-                store.log().lastTerm(),
-                config.members().size() == 1);
+        var file = voteFile();
         votes = file;
         return file;
       }
@@ -260,6 +324,10 @@ final class RaftGroup {
   /** JRaft's node; null while this member does not take part yet. */
   @Nullable Node node() {
     return node;
+  }
+
+  List<String> awaitedPeers() {
+    return admission == null ? List.of() : admission.awaitedPeers();
   }
 
   boolean wasRefused() {

@@ -103,6 +103,19 @@ final class VoteFile implements RaftMetaStorage {
     disk.forceDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
   }
 
+  /**
+   * Uses up the vote of all terms up to this one, in which a forgotten vote may have been cast.
+   * Call it after {@link #load}, while JRaft does not run.
+   */
+  void abstain(long lastTerm, PeerId self) throws IOException {
+    if (lastTerm > term || (lastTerm > 0 && lastTerm == term && vote.isEmpty())) {
+      term = lastTerm;
+      vote = self; // Counts for nothing, since this member is no candidate in that term.
+      sequence++;
+      write();
+    }
+  }
+
   private void write() throws IOException {
     var text = vote.toString().getBytes(StandardCharsets.UTF_8);
     var slot = ByteBuffer.allocate(BYTES);

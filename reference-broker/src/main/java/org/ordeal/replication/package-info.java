@@ -80,9 +80,12 @@
  * them: ASYNC_FLUSH and a loss of power) keeps them aside, goes back to the last entry in common
  * and follows ({@code CommittedGuard}).
  *
- * <p>Elections: a follower that has heard nothing for T to 5T/3 ({@link
- * org.ordeal.replication.api.ReplicaConfig#electionTimeout()}, 600 ms by default) asks for votes,
- * first whether it would get them.
+ * <p>Each start may be that of a restored backup, so a member first asks the others how far they
+ * are ({@code PeerSurvey}).
+ *
+ * <p>Elections: a follower that has heard nothing for T to 5T/3 (600 ms by default) asks for votes,
+ * first whether it would get them. While the leader's connection is open, it waits for 3T ({@code
+ * ElectionGuard}).
  */
 @NullMarked
 package org.ordeal.replication;

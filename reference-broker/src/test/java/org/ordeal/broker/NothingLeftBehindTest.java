@@ -191,7 +191,7 @@ class NothingLeftBehindTest {
             config.commitLogDirectory(),
             config.storeHost(),
             storage,
-            config.electionTimeout(),
+            config.elections(),
             config.clock()));
   }
 }

@@ -35,6 +35,9 @@ public final class Drafts {
    */
   private static final Duration LONG_ELECTION = Duration.ofSeconds(3);
 
+  /** Short, since many tests start two of three members. */
+  public static final Duration PEER_WAIT = Duration.ofSeconds(1);
+
   static final Duration RETENTION = Duration.ofDays(3);
 
   private static final int QUEUE_OFFSET_AT = 20;
@@ -93,7 +96,7 @@ public final class Drafts {
         directory.resolve("commitlog"),
         HOST,
         storage,
-        election,
+        new ReplicaConfig.Elections(election, PEER_WAIT),
         clock);
   }
 

@@ -72,7 +72,7 @@ class HealingIT {
               store(i).resolve("commitlog"),
               Drafts.HOST,
               storage,
-              Duration.ofMillis(400),
+              new ReplicaConfig.Elections(Duration.ofMillis(400), Drafts.PEER_WAIT),
               clock);
       running.put(i, new JRaftReplica(config, new FileSystemDisk()));
     }

@@ -35,7 +35,7 @@ class StoreLockTest {
         root.resolve(commitLog),
         usual.storeHost(),
         usual.storage(),
-        usual.electionTimeout(),
+        usual.elections(),
         usual.clock());
   }
 

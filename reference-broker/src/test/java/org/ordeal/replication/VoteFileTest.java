@@ -77,6 +77,24 @@ class VoteFileTest {
   }
 
   @Test
+  void shouldUseUpTheVoteOfEachTermThatAnotherMemberHasReached() throws IOException {
+    var disk = new SimulatedDisk();
+    var self = candidate(0);
+    open(disk).setTermAndVotedFor(3, candidate(3));
+    open(disk).abstain(3, self);
+    assertThat(open(disk).getVotedFor()).as("a vote that is known").isEqualTo(candidate(3));
+
+    open(disk).setTermAndVotedFor(4, PeerId.emptyPeer());
+    open(disk).abstain(3, self);
+    assertThat(open(disk).getVotedFor().isEmpty()).as("a term that no other has").isTrue();
+    open(disk).abstain(4, self);
+    assertThat(open(disk).getVotedFor()).isEqualTo(self);
+
+    open(disk).abstain(7, self);
+    assertThat(open(disk.powerLoss(new Random(1), 0)).getTerm()).isEqualTo(7);
+  }
+
+  @Test
   void shouldSayNoOnceAForceHasFailed() {
     var disk = new SimulatedDisk();
     var file = open(disk);

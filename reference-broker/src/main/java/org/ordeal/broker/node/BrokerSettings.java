@@ -47,7 +47,7 @@ public record BrokerSettings(
     Path commitLog,
     ReplicaConfig.Storage storage,
     int maxMessageBytes,
-    Duration electionTimeout,
+    ReplicaConfig.Elections elections,
     boolean autoCreateTopic,
     boolean autoCreateGroup,
     int defaultQueues,
@@ -144,7 +144,9 @@ public record BrokerSettings(
         commitLog,
         storage(file),
         file.number("maxMessageSize", 4 << 20, 1024, 12 << 20),
-        Duration.ofMillis(file.number("ordealElectionTimeoutMillis", 600, 50, 60_000)),
+        new ReplicaConfig.Elections(
+            Duration.ofMillis(file.number("ordealElectionTimeoutMillis", 600, 50, 60_000)),
+            Duration.ofSeconds(file.number("ordealPeerWaitSeconds", 30, 0, Integer.MAX_VALUE))),
         file.flag("autoCreateTopicEnable", true),
         file.flag("autoCreateSubscriptionGroup", true),
         file.number("defaultTopicQueueNums", 8, 1, 1024),
@@ -343,6 +345,6 @@ public record BrokerSettings(
       throw new SettingsException("The name " + host + " (brokerIP1) cannot be resolved.");
     }
     return new ReplicaConfig(
-        group, self, members, root, commitLog, storeHost, storage, electionTimeout, clock);
+        group, self, members, root, commitLog, storeHost, storage, elections, clock);
   }
 }

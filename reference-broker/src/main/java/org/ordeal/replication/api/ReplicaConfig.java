@@ -16,8 +16,6 @@ import org.ordeal.timing.ServerClock;
  * @param directory for everything but the commit log ({@code storePathRootDir})
  * @param commitLogDirectory ({@code storePathCommitLog})
  * @param storeHost the store host of messages: this broker's client address
- * @param electionTimeout a follower that hears nothing for so long, and up to twice that, stands
- *     for election
  * @param clock gives store timestamps, and drives checkpoints, flushing and retention
  */
 public record ReplicaConfig(
@@ -28,8 +26,18 @@ public record ReplicaConfig(
     Path commitLogDirectory,
     InetSocketAddress storeHost,
     Storage storage,
-    Duration electionTimeout,
+    Elections elections,
     ServerClock clock) {
+
+  /**
+   * Times of elections.
+   *
+   * @param timeout a follower whose leader has closed its connection stands for election after so
+   *     long, and up to two thirds more; if the connection stays open, after three times as long
+   * @param peerWait after a start, a member waits so long for members that may know what it has
+   *     forgotten
+   */
+  public record Elections(Duration timeout, Duration peerWait) {}
 
   /** RocketMQ's {@code flushDiskType}. */
   public enum Flush {

@@ -311,6 +311,10 @@ public final class AppliedStore implements Closeable {
     return appliedIndex;
   }
 
+  public long appliedTerm() {
+    return appliedTerm;
+  }
+
   long appliedEnd() {
     return appliedEnd;
   }

@@ -1,5 +1,6 @@
 package org.ordeal.replication.state;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -309,6 +310,15 @@ public final class Checkpoints {
         disk.delete(directory.resolve(name));
       }
     }
+  }
+
+  /** Returns the members by the log's last configuration, with the old ones during a change. */
+  public List<PeerId> members(CommitLog log) throws IOException {
+    var text = configurationAt(log, log.maxPosition(), Long.MAX_VALUE);
+    return RaftEntries.configuration(StandardCharsets.UTF_8.encode(text)).stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 
   private String configurationAt(CommitLog log, long beforePosition, long lastIndex)
