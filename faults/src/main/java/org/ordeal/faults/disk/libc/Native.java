@@ -31,7 +31,7 @@ final class Native {
       CAPTURE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
   /** Functions with variable arguments, and the first of these. */
-  private static final Map<String, Integer> VARIADIC = Map.of("open", 2, "ioctl", 2);
+  private static final Map<String, Integer> VARIADIC = Map.of("open", 2, "ioctl", 2, "syscall", 1);
 
   /** Memory for the errno of calls: one for each thread. */
   private static final ThreadLocal<MemorySegment> STATE =

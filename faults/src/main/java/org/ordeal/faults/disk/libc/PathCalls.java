@@ -18,6 +18,10 @@ public final class PathCalls {
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int AT_STATX_FORCE_SYNC = 0x2000;
 
+  /** glibc has a function for this system call only since 2.30. */
+  private static final long SYS_GETDENTS64 =
+      "amd64".equals(System.getProperty("os.arch")) ? 217 : 61;
+
   private PathCalls() {}
 
   /** See {@code mkdir(2)}. */
@@ -168,7 +172,7 @@ public final class PathCalls {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(65536, 8);
       while (true) {
-        long r = Native.callLong("getdents64", fd, buffer, 65536L);
+        long r = Native.callLong("syscall", SYS_GETDENTS64, (long) fd, buffer, 65536L);
         ErrnoException.check(r, "read directory", path);
         if (r == 0) {
           return names;

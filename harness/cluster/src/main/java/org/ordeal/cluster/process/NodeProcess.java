@@ -306,7 +306,7 @@ final class NodeProcess extends ServerNode {
 
   private List<String> javaCommand() {
     List<String> command = new ArrayList<>();
-    command.add(Machine.java());
+    command.add(program.javaHome().map(home -> home + "/bin/java").orElseGet(Machine::java));
     program.currentAotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
     command.addAll(HostsFile.jvmFlags(member, directory));
     command.addAll(program.javaArguments(directory, Machine.classPath(program.classPath())));

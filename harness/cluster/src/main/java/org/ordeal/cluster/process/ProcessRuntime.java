@@ -19,6 +19,7 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
@@ -139,10 +140,12 @@ public final class ProcessRuntime implements ClusterRuntime {
     if (client && launch.clients().outside(member)) {
       return new OutsideClient(member, directory);
     }
+    BrokerJvm jvm = BrokerJvm.chosen();
     NodeProgram program =
         client
             ? launch.program(member, addresses)
-            : system.program(launch.spec(), member, addresses);
+            : jvm.adapt(
+                system.program(launch.spec(), member, addresses), member, directory, directory);
     program.writeFiles(directory);
     ClusterSpec upgraded = launch.upgraded().spec();
     return new NodeProcess(
@@ -151,7 +154,9 @@ public final class ProcessRuntime implements ClusterRuntime {
         client || upgrade == null
             ? null
             : new NodeProcess.Software(
-                upgrade.name(), upgrade.program(upgraded, member, addresses)),
+                upgrade.name(),
+                jvm.adapt(
+                    upgrade.program(upgraded, member, addresses), member, directory, directory)),
         directory,
         Files.createDirectories(addresses.store(member)),
         launch.ports(member, addresses),

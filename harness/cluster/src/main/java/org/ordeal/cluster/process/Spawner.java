@@ -1,13 +1,12 @@
 package org.ordeal.cluster.process;
 
-import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.runtime.ChildWrapper;
 
 /**
  * Starts processes that end with this JVM and get no signals from its terminal.
@@ -15,35 +14,29 @@ import org.ordeal.cluster.runtime.Machine;
  * <p>{@code setsid} takes them out of the terminal's group, so that Ctrl-C reaches the harness
  * only, which then ends the run cleanly. {@code setpriv --pdeathsig} has the kernel kill them when
  * the thread that started them ends, which is why one thread starts them all and lives as long as
- * this. Both replace themselves by the program, so the process id is the program's. Where they are
- * not installed, processes start without them.
+ * this. Both replace themselves by the program, so the process id is the program's. Where they do
+ * not work, processes start without them.
  */
 final class Spawner implements AutoCloseable {
 
   private final ExecutorService thread;
-  private final List<String> wrapper;
 
   Spawner() {
     thread =
         Executors.newSingleThreadExecutor(Thread.ofPlatform().name("spawner").daemon().factory());
-    wrapper = new ArrayList<>();
-    if (Machine.program("setsid").isPresent()) {
-      wrapper.add("setsid");
-    }
-    if (Machine.program("setpriv").isPresent()) {
-      wrapper.addAll(List.of("setpriv", "--pdeathsig", "KILL", "--"));
-    }
   }
 
   /** Starts a process, after wrapping the builder's command. */
   Process start(ProcessBuilder builder) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(wrapper);
+    List<String> command = new ArrayList<>(ChildWrapper.prefix());
     command.addAll(builder.command());
     builder.command(command);
     try {
       return thread.submit(builder::start).get();
     } catch (ExecutionException e) {
-      Throwables.propagateIfPossible(e.getCause(), IOException.class);
+      if (e.getCause() instanceof IOException refused) {
+        throw refused;
+      }
       throw new IllegalStateException("A process could not be started.", e.getCause());
     }
   }
