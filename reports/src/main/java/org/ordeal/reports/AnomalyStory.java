@@ -62,6 +62,10 @@ record AnomalyStory(int number, Anomaly anomaly, List<FaultRecord> faults, List<
 
   /** Returns the offset that it names, or else that of its send; null if it has neither. */
   public @Nullable QueueOffset place() {
+    return place(anomaly);
+  }
+
+  static @Nullable QueueOffset place(Anomaly anomaly) {
     Long offset = anomaly.details().offset();
     if (offset != null) {
       return new QueueOffset(Subscription.placeOf(anomaly.key()), offset);

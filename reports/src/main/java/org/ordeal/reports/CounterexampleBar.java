@@ -2,6 +2,9 @@ package org.ordeal.reports;
 
 import static java.util.stream.Collectors.summarizingLong;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
@@ -20,6 +23,9 @@ import org.ordeal.reports.html.Figures;
  */
 record CounterexampleBar(
     long process, String label, String standing, String note, Place order, Place time) {
+
+  private static final ObjectMapper JSON =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   private static final int MAX_BARS = 80;
 
@@ -52,7 +58,7 @@ record CounterexampleBar(
   static List<CounterexampleBar> of(Anomaly anomaly) {
     List<BarDetail> all =
         Stream.of(
-                RunFiles.JSON.convertValue(
+                JSON.convertValue(
                     anomaly.details().data().getOrDefault("bars", List.of()), BarDetail[].class))
             .limit(MAX_BARS)
             .toList();

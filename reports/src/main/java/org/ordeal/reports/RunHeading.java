@@ -1,46 +1,58 @@
 package org.ordeal.reports;
 
-import com.fasterxml.jackson.annotation.JsonAnyGetter;
-import com.fasterxml.jackson.annotation.JsonAnySetter;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.ordeal.history.settings.NodeNames;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Origin;
 
-/**
- * The words at the top level of {@code run.json}, which are the same in every version. Reports show
- * them, and decide nothing by them.
- *
- * @param startedAt wall-clock time, ISO 8601
- * @param details the rest of the document; plain data
- */
-record RunHeading(
-    List<String> command,
-    String ordealVersion,
-    String javaVersion,
-    String workload,
-    String system,
-    String systemDigest,
-    String topology,
-    String flush,
-    String runtime,
-    long seed,
-    @JsonProperty("promise") String guarantee,
-    String startedAt,
-    Map<String, String> machine,
-    Map<String, String> names,
-    List<String> changes,
-    @JsonAnySetter @JsonAnyGetter Map<String, Object> details) {
+/** The words in which reports describe a run. */
+record RunHeading(RunInfo run) {
 
-  RunHeading {
-    command = List.copyOf(command);
-    machine = Map.copyOf(machine);
-    names = names == null ? Map.of() : names;
-    changes = changes == null ? List.of() : changes;
+  public Origin origin() {
+    return run.origin();
+  }
+
+  public String workload() {
+    return run.workload();
+  }
+
+  public String system() {
+    return run.system();
+  }
+
+  public String topology() {
+    return run.topology().label();
+  }
+
+  public String flush() {
+    return run.flush().label();
+  }
+
+  public boolean simulated() {
+    return run.spec().cluster().simulated();
+  }
+
+  public Warmth warmth() {
+    return Warmth.of(run);
+  }
+
+  /** Returns the settings that decide durability, each as {@code key=value}. */
+  public List<String> settings() {
+    Map<String, String> settings = new TreeMap<>(run.configuration().properties());
+    settings.keySet().retainAll(Configuration.DURABILITY_KEYS);
+    settings.put("flushDiskType", run.flush().property());
+    return settings.entrySet().stream().map(String::valueOf).toList();
+  }
+
+  public Map<String, String> names() {
+    return run.names();
   }
 
   /** Returns a sentence with the user's names of brokers. */
   public String named(String text) {
-    return new NodeNames(names).in(text);
+    return new NodeNames(names()).in(text);
   }
 }

@@ -4,12 +4,15 @@ import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -25,17 +28,24 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.QueueOffset;
 import org.ordeal.reports.AnomalyStory.StoryStep;
 import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.timeline.ChartSeries;
 import org.ordeal.reports.timeline.HistorySummary.RoleSpan;
+import org.ordeal.reports.timeline.LatencySummary;
 import org.ordeal.reports.timeline.NodeLogs;
 
-/** The data that the template of a run's report needs beside the run's documents. */
-record RunPage(RunFiles run) {
+/**
+ * The data that the template of a run's report needs beside the run's documents.
+ *
+ * @param listed whether the run has its file of lost messages; else they are only examples
+ */
+record RunPage(RunFiles run, LostMessages lost, boolean listed) {
 
   private static final int MAX_REASON = 360;
   private static final int MAX_ANOMALIES = 60;
   private static final int FOCUS_SECONDS = 3;
   private static final List<String> FILES =
       List.of(
+          LostMessages.FILE,
           "results.json",
           "run.json",
           "evidence.json",
@@ -56,6 +66,45 @@ record RunPage(RunFiles run) {
 
   /** The reason of the verdict: the part that the first screen shows, and the folded rest. */
   record VerdictReason(String first, String rest) {}
+
+  static RunPage read(Path directory) throws IOException {
+    RunFiles run = RunFiles.read(directory);
+    Optional<LostMessages> all = LostMessages.read(directory);
+    return new RunPage(
+        run, all.orElseGet(() -> LostMessages.examples(run.results())), all.isPresent());
+  }
+
+  /** Returns when the messages of an anomaly were acknowledged, if it is a loss. */
+  public List<Failure.Span> lostSpans(AnomalyKind kind) {
+    return listed
+        ? lost.spans(kind.id())
+        : run.results().failures().stream()
+            .filter(failure -> failure.kind().equals(Optional.of(kind)))
+            .flatMap(failure -> Stream.ofNullable(failure.acknowledged()))
+            .toList();
+  }
+
+  /** Returns the latency before the faults, and then that of each fault that has met writes. */
+  public Map<String, List<ChartSeries>> histograms(LatencySummary latencies) {
+    Map<String, List<ChartSeries>> figures = new LinkedHashMap<>();
+    String flush = run.info().run().flush().property();
+    figures.put("No fault", List.of(new ChartSeries(flush, 0, latencies.beforeFaults(), "")));
+    List<WritesAfterFault> outages = writes();
+    for (int i = 0; i < outages.size(); i++) {
+      FaultRecord fault = outages.get(i).fault();
+      String nodes = run.info().named(String.join(", ", fault.nodes()));
+      String outage = WritesAfterFault.worst(outages.subList(i, i + 1));
+      figures.put(
+          "Fault %d: %s of %s".formatted(i + 1, fault.fault(), nodes),
+          List.of(new ChartSeries(flush, 0, latencies.under(i), outage)));
+    }
+    figures.values().removeIf(series -> series.getFirst().chart().total() == 0);
+    return figures;
+  }
+
+  public long longestOutageNanos() {
+    return WritesAfterFault.longestNanos(run.results());
+  }
 
   /** Returns the files that the run has left beside the page. */
   public List<String> files() {
@@ -122,7 +171,8 @@ record RunPage(RunFiles run) {
 
   List<Map<String, Object>> logs() throws IOException {
     try {
-      return NodeLogs.read(run.directory(), Instant.parse(run.info().startedAt()), focusSeconds());
+      return NodeLogs.read(
+          run.directory(), Instant.parse(run.info().origin().startedAt()), focusSeconds());
     } catch (DateTimeParseException unknown) {
       return List.of(); // without it no line can be placed in the run
     }

@@ -16,10 +16,13 @@ import org.ordeal.reports.html.Figures;
  * that is about to be killed still acknowledges.
  *
  * @param resumed false if the cluster took no write until the load ended
- * @param nanos time in which no queue took writes; 0 if writes went on
+ * @param nanos time in which no queue took writes; 0 if writes went on. If they waited for the
+ *     healing, it counts from the start of the healing: Ordeal chooses how long a fault lasts
+ * @param waitedForHealing whether no queue took a write until Ordeal began to heal the fault
  * @param description such as "writes resumed after 9.1 s"; empty where the run measured no writes
  */
-public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, String description) {
+public record WritesAfterFault(
+    FaultRecord fault, boolean resumed, long nanos, boolean waitedForHealing, String description) {
 
   private static final long SECOND = 1_000_000_000L;
 
@@ -59,11 +62,18 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
         one -> one.fromNanos() < until && (one.toNanos() <= until || one.fromNanos() <= next);
     Window whole = longest(outages.stream().filter(one -> one.key().equals("*")), effect, own);
     long nanos = whole.nanos();
+    long healing = fault.healingNanos();
+    boolean waited = !whole.unended() && waitsForHealing(whole, fault);
     String description;
     if (whole.unended()) {
       description = "writes did not resume in the remaining " + time(nanos) + " of the load";
     } else if (nanos == 0) {
       description = outages.isEmpty() ? "" : "writes went on";
+    } else if (waited) {
+      nanos = whole.toNanos() - healing;
+      description =
+          "writes resumed %s after the fault was lifted (it lasted %s)"
+              .formatted(time(nanos), time(healing - effect));
     } else if (whole.fromNanos() - effect > SECOND) {
       description =
           "longest outage %s, after %s".formatted(time(nanos), time(whole.fromNanos() - effect));
@@ -73,13 +83,62 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
     }
     // A single queue is written less often, so its windows are always a little longer.
     Window queue = longest(outages.stream(), effect, own);
-    if (queue.nanos() > nanos + 2 * SECOND) {
+    if (queue.nanos() > whole.nanos() + 2 * SECOND) {
       description +=
           queue.unended()
               ? ", but some queues took no more writes"
               : "; worst queue " + time(queue.nanos());
     }
-    return new WritesAfterFault(fault, !whole.unended(), nanos, description);
+    return new WritesAfterFault(fault, !whole.unended(), nanos, waited, description);
+  }
+
+  private static boolean waitsForHealing(Window outage, FaultRecord fault) {
+    long healing = fault.healingNanos();
+    return Math.max(outage.fromNanos(), fault.effectNanos()) + SECOND / 2 < healing
+        && healing < outage.toNanos();
+  }
+
+  /**
+   * Returns the longest time in which no queue took writes, without the time for which Ordeal kept
+   * up a fault that the writes waited for.
+   */
+  public static long longestNanos(Results results) {
+    return results.unavailability().stream()
+        .filter(one -> one.key().equals("*"))
+        .flatMap(one -> one.windows().stream())
+        .mapToLong(
+            outage ->
+                outage.toNanos()
+                    - results.faults().stream()
+                        .filter(fault -> waitsForHealing(outage, fault))
+                        .mapToLong(FaultRecord::healingNanos)
+                        .reduce(outage.fromNanos(), Math::max))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns when the writes resumed, if the outage began with the fault. */
+  public long resumedNanos() {
+    return (waitedForHealing ? fault.healingNanos() : fault.effectNanos()) + nanos;
+  }
+
+  /** Returns the worst of some outages in a few words, for a table. */
+  public static String worst(List<WritesAfterFault> outages) {
+    return outages.stream()
+        .filter(one -> !one.description.isEmpty())
+        .max(
+            Comparator.comparing((WritesAfterFault one) -> !one.resumed)
+                .thenComparing(WritesAfterFault::waitedForHealing)
+                .thenComparingLong(WritesAfterFault::nanos))
+        .map(WritesAfterFault::brief)
+        .orElse("not measured");
+  }
+
+  private String brief() {
+    if (!resumed) {
+      return "did not end";
+    }
+    return waitedForHealing ? "until lifted + " + time(nanos) : nanos == 0 ? "none" : time(nanos);
   }
 
   /** Returns the longest of a fault's own windows, without its part before a time. */

@@ -6,17 +6,21 @@
 <testsuites>
 <testsuite name="{{ suite }}" tests="{{ all | length }}" failures="{{ all | where("verdict=FAIL") | length }}"
     errors="{{ all | where("verdict=UNKNOWN") | length }}" skipped="0" time="{{ seconds | fixed }}"
-    timestamp="{{ info.startedAt.replaceFirst('[.].*|Z$', '') }}">
+    timestamp="{{ info.origin.startedAt.replaceFirst('[.].*|Z$', '') }}">
   <properties>
-    <property name="command" value="{{ info.command | join(" ") }}"/>
-    <property name="seed" value="{{ info.seed }}"/>
+    <property name="command" value="{{ info.origin.command | join(" ") }}"/>
+    <property name="seed" value="{{ info.run.seed }}"/>
     <property name="system" value="{{ info.system }}"/>
-    <property name="systemDigest" value="{{ info.systemDigest }}"/>
+    <property name="systemDigest" value="{{ info.run.systemDigest }}"/>
     <property name="topology" value="{{ info.topology }}"/>
     <property name="flush" value="{{ info.flush }}"/>
-    <property name="runtime" value="{{ info.runtime }}"/>
-    <property name="guarantee" value="{{ info.guarantee }}"/>
-    <property name="ordealVersion" value="{{ info.ordealVersion }}"/>
+    <property name="settings" value="{{ info.settings | join(", ") }}"/>
+{% for one in results.guarantees | where("tested=false") %}
+    <property name="untested.{{ one.kind.label }}" value="{{ one.reason }}"/>
+{% endfor %}
+    <property name="runtime" value="{{ info.run.runtime }}"/>
+    <property name="guarantee" value="{{ info.run.guarantee }}"/>
+    <property name="ordealVersion" value="{{ info.origin.ordealVersion }}"/>
   </properties>
 {% for one in all %}
   <testcase classname="{{ suite }}" name="{{ loop.first ? "verdict" : one.check }}" time="{{ (loop.first ? 0.0 : one.seconds) | fixed }}">

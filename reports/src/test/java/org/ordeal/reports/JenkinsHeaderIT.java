@@ -5,15 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.history.Verdict;
+import org.ordeal.reports.summary.Summary;
+import org.ordeal.reports.summary.SummaryAnswer;
 import org.ordeal.reports.summary.SummaryRow.RowStatus;
+import org.ordeal.reports.summary.SummarySection;
+import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.reports.summary.SummaryWriter;
 
 /** Reads pages in Chromium under the header that Jenkins gives archived files by default. */
@@ -29,46 +39,91 @@ final class JenkinsHeaderIT {
     String output =
         inspect(
             "index.html",
+            1280,
             """
-        [getComputedStyle(find("header")).borderTopWidth, shown("h1"), shown(".modes"),
-         page.querySelectorAll(".rows .badge").length,
+        [getComputedStyle(find("header")).borderTopWidth, page.querySelectorAll(".rows .badge").length,
          [...page.querySelectorAll(".bars g, .curves polyline")]
            .filter(one => one.getBoundingClientRect().width > 10).length]
         """);
 
-    assertThat(output).contains("seen 6px,true,true,5,8.");
+    // In both modes: bars for no fault, two faults and exposure; curves for the first and the last.
+    assertThat(output).contains("seen 6px,8,12.");
     assertThat(Chromium.console(output)).isEmpty();
   }
 
-  @Test
-  void shouldShowTheVerdictOfARunAndTheHintOnTheFirstScreen() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1280, 390})
+  void shouldHaveTheWholeAnswerOfASummaryOnTheFirstScreen(int width) throws Exception {
+    assertThat(inspect("index.html", width, "[shown('h1'), shown('.answer'), facts(), fits()]"))
+        .contains("seen true,true,Lost,Latency,Settings,Not tested,Knossos,Runs,true.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1280, 390})
+  void shouldHaveTheWholeAnswerOfARunOnTheFirstScreen(int width) throws Exception {
     String output =
         inspect(
             "a%20run/report.html",
-            """
-        [page.styleSheets.length, find(".eyebrow").innerText.split(" ")[0], shown("h1"), shown("noscript p")]
-        """);
+            width,
+            "[page.styleSheets.length, shown('h1'), facts(), shown('#repeat'), shown('noscript p')]");
 
-    assertThat(output).contains("seen 0,Fail,true,true.");
+    assertThat(output).contains("seen 0,true,Lost,Settings,Not tested,Knossos,true,true.");
+  }
+
+  /** Returns a summary with texts as long as those of a real gate. */
+  static Summary gate(Path store) throws IOException {
+    Summary rows = SummaryTest.sample(store, "dledger", RowStatus.values());
+    List<String> untested =
+        List.of(
+            "controller mode, master and slave, more than one group",
+            "clock-skew, disk-full, disk-loss, failed syncs, damaged files, rolling upgrades",
+            "transactions, timers, POP consumers, gRPC clients, access control and TLS");
+    return new Summary(
+            "policy chaos on Apache RocketMQ 5.5.1",
+            Verdict.FAIL,
+            "The gate is closed: 1 of 8 guarantees is broken.",
+            rows.rows(),
+            rows.runs(),
+            List.of(new SummarySection("Not tested", SectionStyle.NOT_TESTED, untested)))
+        .withAnswers(
+            List.of(
+                new SummaryAnswer(
+                    "Which guarantees hold?",
+                    RowStatus.FAIL,
+                    "7 of 8. A power loss of all brokers loses messages with SYNC_FLUSH."),
+                new SummaryAnswer(
+                    "Is the build worse than its baseline?",
+                    RowStatus.PASS,
+                    "No. The baseline 5.5.1 shows the same loss about as often.")))
+        .withSettings(
+            Map.of(
+                "dledger",
+                List.of(
+                    "flushDiskType=SYNC_FLUSH", "enableDLegerCommitLog=true", "inSyncReplicas=1")))
+        .withKnossos(
+            List.of("Knossos agrees with Ordeal's engine: 4,210 operations are linearizable."));
   }
 
   /** The header forbids scripts, so a page without it looks into a frame of the same origin. */
-  private String inspect(String page, String expression) throws Exception {
+  private String inspect(String page, int width, String expression) throws Exception {
     Path store = scratch.resolve("store");
-    new SummaryWriter(SummaryTest.sample(store, "text", RowStatus.values())).write(store);
+    new SummaryWriter(gate(store)).write(store);
     Files.writeString(
         scratch.resolve("probe.html"),
         """
         <!doctype html><link rel="icon" href="data:,">
-        <iframe src="store/%s" width="1280" height="700"></iframe>
+        <iframe src="store/%s" width="%d" height="700"></iframe>
         <script>onload = () => {
           const page = frames[0].document, find = what => page.querySelector(what);
           const box = what => find(what).getBoundingClientRect();
           const shown = what => box(what).height > 0 && box(what).bottom < 700;
+          const facts = () => [...page.querySelectorAll(".key-facts > div")]
+            .filter(one => one.getBoundingClientRect().bottom < 700).map(one => one.firstChild.innerText);
+          const fits = () => page.documentElement.scrollWidth <= page.documentElement.clientWidth;
           document.title = "seen " + %s + ".";
         }</script>
         """
-            .formatted(page, expression));
+            .formatted(page, width, expression));
     HttpServer server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

@@ -3,6 +3,7 @@ package org.ordeal.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -124,6 +125,64 @@ final class ReportInChromiumIT {
         .contains("15.7", "#20 process 4: read 42", "moved\":true", "fits\":true");
   }
 
+  @Test
+  void shouldKeepItsStateInTheAddress() throws Exception {
+    Path run =
+        SampleEvidence.write(new SampleRun(Verdict.FAIL, 20, 60, ""), 1, scratch.resolve("run"));
+    JsonNode seen =
+        play(
+            ReportWriter.write(run, null),
+            "?view=10-20&at=15.141&tab=logs&filter=skipped&node=n0#anomaly-3",
+            1366,
+            """
+        await new Promise(loaded => addEventListener("load", loaded));
+        seen.restored = [find("#tracks").dataset.from, find("#tracks").dataset.to, text("#moment"),
+          find("#filter").value, find("#node").value, find("#anomaly-3").open].join();
+        find("#zoom-out").click();
+        find("button[data-tab=threads]").click();
+        await new Promise(later => setTimeout(later, 500));
+        seen.address = location.search + location.hash;
+        """);
+    assertThat(seen.path("restored").asText()).isEqualTo("10,20,15.141 s,skipped,n0,true");
+    assertThat(seen.path("address").asText())
+        .isEqualTo("?view=4.859-24.859&at=15.141&tab=threads&filter=skipped&node=n0#anomaly-3");
+  }
+
+  @Test
+  void shouldHideNoTabStopBehindTheInspector() throws Exception {
+    Path run =
+        SampleEvidence.write(new SampleRun(Verdict.FAIL, 20, 60, ""), 1, scratch.resolve("run"));
+    JsonNode seen =
+        play(
+            ReportWriter.write(run, null),
+            1366,
+            """
+        find("button[data-tab=logs]").click();
+        find("#enlarge").click();
+        const stops = [...document.querySelectorAll("#tracks :is(a,button,summary)")].filter(one => one.checkVisibility());
+        seen.stops = stops.length;
+        seen.hidden = stops.filter(one => {
+          one.focus();
+          one.dispatchEvent(new FocusEvent("focusin", {bubbles: true})); // A headless window has no focus.
+          return one.getBoundingClientRect().bottom > find("#inspector").getBoundingClientRect().top;
+        }).length;
+        """);
+    assertThat(seen.path("stops").asInt()).isGreaterThan(10);
+    assertThat(seen.path("hidden").asInt()).isZero();
+  }
+
+  @Test
+  void shouldFilterTheRunsOfAStore() throws Exception {
+    for (Verdict verdict : Verdict.values()) {
+      new SampleRun(verdict, 1, 60, "").write(scratch.resolve("store/run-" + verdict.exitCode()));
+    }
+    Path index = Files.writeString(scratch.resolve("runs.html"), StoreIndex.page(scratch));
+    JsonNode seen =
+        play(index, "?filter=dledger+-unknown+-pass", 500, "seen.rows = text('.runs tbody');");
+
+    assertThat(seen.path("rows").asText()).startsWith("Fail").containsOnlyOnce("store/run-");
+  }
+
   /** Prints the times, and asserts the sizes on which they depend. */
   @Test
   void shouldStayLightForTheRunOfAnHour() throws Exception {
@@ -151,6 +210,10 @@ final class ReportInChromiumIT {
 
   /** Plays the user in a copy of a page without its policy; returns the script's {@code seen}. */
   private JsonNode play(Path page, int width, String script) throws Exception {
+    return play(page, "", width, script);
+  }
+
+  private JsonNode play(Path page, String query, int width, String script) throws Exception {
     String probe =
         """
         <script>(async () => {
@@ -167,11 +230,17 @@ final class ReportInChromiumIT {
             .replaceFirst("<meta http-equiv=\"Content-Security-Policy\"[^>]*>", "")
             .replace("</body>", probe + "</body>");
     Path copy = Files.writeString(scratch.resolve("probe.html"), text);
-    String output = Chromium.run(scratch, copy, "--dump-dom", "--window-size=" + width + ",1200");
+    String output =
+        Chromium.run(
+            scratch,
+            URI.create(copy.toUri() + query),
+            "--dump-dom",
+            "--virtual-time-budget=2000",
+            "--window-size=" + width + ",1200");
     assertThat(Chromium.console(output)).isEmpty();
     var title = Pattern.compile("<title>SEEN(.*)</title>").matcher(output);
     assertThat(title.find()).as("the script came to its end").isTrue();
-    return RunFiles.JSON.readTree(URLDecoder.decode(title.group(1), StandardCharsets.UTF_8));
+    return SampleRun.JSON.readTree(URLDecoder.decode(title.group(1), StandardCharsets.UTF_8));
   }
 
   @Test

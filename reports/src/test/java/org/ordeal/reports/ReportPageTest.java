@@ -9,17 +9,30 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.html.Templates;
+import org.ordeal.reports.summary.Summary;
+import org.ordeal.reports.summary.SummaryWriter;
 
 @Timeout(300)
 final class ReportPageTest {
@@ -72,7 +85,12 @@ final class ReportPageTest {
         .contains("outages per queue", "whole cluster", "class=\"outage\"")
         .contains("writes resumed after", "acknowledged message m-17-8201 at offset 1404")
         .containsPattern("20[^<]* to 21[^<]*: acknowledged, lost later")
-        .contains("Latency by percentile", "during faults", "only successful operations")
+        .contains(
+            "(cold JVMs)",
+            "Fault 1: kill of n0",
+            "Fault 2: partition",
+            "during faults",
+            "only successful operations")
         .contains("process 4711 is gone, exit code 137")
         .contains("was acknowledged at offset 1404", "[1404,&quot;m-17-8201&quot;]")
         .contains("class=\"operation failing\"", "Never came back")
@@ -97,10 +115,10 @@ final class ReportPageTest {
   void shouldSayWhatToDoAboutAKnownDefect() throws Exception {
     Path run = new SampleRun(Verdict.FAIL, 5, 60, "").write(scratch.resolve("run"));
     Path file = run.resolve("results.json");
-    JsonNode results = RunFiles.JSON.readTree(file.toFile());
+    JsonNode results = SampleRun.JSON.readTree(file.toFile());
     var known = new DefectMatch("two-masters", "It has two masters", "Upgrade.", Map.of());
     results.get("failures").forEach(one -> ((ObjectNode) one).putPOJO("known", known));
-    RunFiles.JSON.writeValue(file.toFile(), results);
+    SampleRun.JSON.writeValue(file.toFile(), results);
     assertThat(page(run))
         .containsPattern(inOrder("It has two masters", "two-masters", "Upgrade.", "</header>"))
         .doesNotContain("matches no known finding");
@@ -186,6 +204,86 @@ final class ReportPageTest {
   }
 
   @Test
+  void shouldNameEveryLostMessageAndDrawTheLaneToTheLast() throws Exception {
+    Path run = new SampleRun(Verdict.FAIL, 5, 60, "").write(scratch.resolve("run"));
+    assertThat(page(run)).contains("m-17-8203").doesNotContain("lost.txt");
+
+    List<Anomaly> lost = IntStream.range(0, 150).mapToObj(ReportPageTest::loss).toList();
+    List<Anomaly> twice = Stream.concat(lost.reversed().stream(), lost.stream()).toList();
+    LostMessages.of(RunFiles.read(run).results(), twice, History.of(Collections.emptyIterator()))
+        .write(run);
+
+    assertThat(Files.readAllLines(run.resolve("lost.txt")))
+        .hasSize(151)
+        .endsWith("m 149\tlost\torders-3\t149\tn0\t24.900000\t-");
+    assertThat(page(run))
+        .contains("href=\"./lost.txt\"", "all 150 lines", "10.000 s to 24.900 s: acknowledged");
+  }
+
+  private static Anomaly loss(int number) {
+    String id = "m\t" + number;
+    long nanos = 10_000_000_000L + number * 100_000_000L;
+    Operation answer =
+        new Operation(
+            0,
+            nanos,
+            1,
+            OperationType.OK,
+            "send",
+            List.of((long) number, id),
+            "orders-3",
+            "n0",
+            null);
+    return new Anomaly(AnomalyKind.LOST, "orders-3", "", List.of(answer), AnomalyDetails.of(id));
+  }
+
+  @Test
+  void shouldGiveACommandThatNamesOnlyWhatExists() throws Exception {
+    Path run = new SampleRun(Verdict.FAIL, 5, 60, "").write(scratch.resolve("a run"));
+    assertThat(page(run)).containsPattern("--spec <span[^>]*>&#39;[^<]*/a run&#39;</span>");
+
+    Files.move(run.resolve("executed.json"), run.resolve("spec.json"));
+    assertThat(page(run)).contains("/a run/spec.json&#39;</span>");
+
+    Files.delete(run.resolve("spec.json"));
+    assertThat(page(run)).doesNotContain("ordeal run --spec");
+  }
+
+  @Test
+  void shouldLinkBackOnlyToASummaryThatExists() throws Exception {
+    Path run = new SampleRun(Verdict.PASS, 5, 60, "").write(scratch.resolve("store/log/1"));
+    assertThat(page(run)).doesNotContain("Back to the summary");
+
+    new SummaryWriter(Summary.empty("gate")).write(scratch.resolve("store"));
+    assertThat(page(run)).contains("href=\"../../index.html\">Back to the summary");
+  }
+
+  @Test
+  void shouldShowNoSpeedOfASimulatedRun() throws Exception {
+    SampleRun sample = new SampleRun(Verdict.PASS, 5, 60, "");
+    Path run = sample.write(scratch.resolve("run"));
+    assertThat(page(run)).contains("Latency of send", "Repeats and waits", "\"p99\":");
+
+    new RunDirectory(run).write(sample.info(Flush.SYNC, "simulation"));
+    assertThat(page(run))
+        .contains("Pass \u00b7 simulated")
+        .doesNotContain("Latency of send", "Repeats and waits", "\"p99\":", "cold JVMs");
+  }
+
+  @Test
+  void shouldFindRunsAtAnyDepthOnceEach() throws Exception {
+    SampleRun failed = new SampleRun(Verdict.FAIL, 1, 60, "");
+    Path store = scratch.resolve("store");
+    Path flat = failed.write(store.resolve("copied"));
+    failed.write(store.resolve("a/b/c/deep"));
+    Files.createSymbolicLink(store.resolve("latest"), flat);
+
+    assertThat(StoreIndex.page(store))
+        .contains("2 runs: 2 failed", "./copied/report.html", "./a/b/c/deep/report.html");
+    assertThat(StoreIndex.page(flat)).contains("1 run: 1 failed");
+  }
+
+  @Test
   void shouldIndexAStore() throws Exception {
     for (Verdict verdict : Verdict.values()) {
       Path run =
@@ -196,9 +294,10 @@ final class ReportPageTest {
     Files.writeString(scratch.resolve("store/w x/cut/run.json"), "{}");
     Files.createDirectories(scratch.resolve("store/matrix"));
     Files.writeString(scratch.resolve("store/matrix/index.html"), "");
+    Files.writeString(scratch.resolve("store/matrix/summary.css"), "");
     String page = StoreIndex.page(scratch.resolve("store"));
     assertThat(page)
-        .contains("4 runs: 1 failed, 1 unknown, 1 passed.")
+        .contains("4 runs: 1 failed, 1 unknown, 1 passed, 1 without results.")
         .contains("Summaries: ", "href=\"./matrix/index.html\"")
         .contains("no results", "href=\"./w%20x/FAIL/report.html\"")
         .doesNotContain("<img", "\u2028");

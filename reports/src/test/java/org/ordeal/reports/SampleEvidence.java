@@ -34,14 +34,14 @@ final class SampleEvidence {
   static Path write(SampleRun sample, int linesPerSecond, Path run) throws IOException {
     sample.write(run);
     history(sample, run.resolve("history.jsonl"));
-    JsonNode results = RunFiles.JSON.readTree(run.resolve("results.json").toFile());
+    JsonNode results = SampleRun.JSON.readTree(run.resolve("results.json").toFile());
     ArrayNode faults = (ArrayNode) results.get("faults");
     for (int second = 70; second < sample.seconds(); second += 30) {
       ObjectNode fault = faults.get(0).deepCopy();
       faults.add(fault.put("startNanos", second * SECOND).put("endNanos", (second + 7) * SECOND));
     }
-    RunFiles.JSON.writeValue(run.resolve("results.json").toFile(), results);
-    Instant start = Instant.parse(sample.info().startedAt());
+    SampleRun.JSON.writeValue(run.resolve("results.json").toFile(), results);
+    Instant start = Instant.parse(sample.info().origin().startedAt());
     Random random = new Random(1);
     for (String node : List.of("n0", "n1", "n2")) {
       Path logs = Files.createDirectories(run.resolve("nodes/" + node + "/logs"));

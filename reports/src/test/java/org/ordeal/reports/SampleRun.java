@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +32,22 @@ import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.format.FaultLatencyTag;
 import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.Guarantee;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
+import org.ordeal.model.run.RunInfo.Origin;
+import org.ordeal.model.run.RunInfo.Setup;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.store.RunDirectory;
 
 /**
  * Makes up a run directory: a minute of load on three brokers, of which the leader is killed, then
@@ -50,7 +61,7 @@ import org.ordeal.history.messages.MessageExposure.TimeToDurable;
  */
 record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
   private static final long SECOND = 1_000_000_000L;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  static final ObjectMapper JSON = new ObjectMapper();
 
   static SampleRun of(Verdict verdict) {
     return new SampleRun(verdict, 600, 60, "");
@@ -74,7 +85,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
   Path write(Path directory) throws IOException {
     Files.createDirectories(directory);
     Random random = new Random(42);
-    JSON.writeValue(directory.resolve("run.json").toFile(), info());
+    new RunDirectory(directory).write(info());
+    Files.writeString(directory.resolve("executed.json"), "{}");
     JSON.writeValue(directory.resolve("results.json").toFile(), results());
     history(directory.resolve("history.jsonl"), random);
     latencies(directory.resolve("latency.hlog"), random);
@@ -85,45 +97,34 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
     return text.isEmpty() ? ordinary : ordinary + text;
   }
 
-  RunHeading info() {
-    Map<String, String> machine = new TreeMap<>();
-    machine.put("processors", "8");
-    machine.put("memory", or("32 GiB"));
-    machine.put("kernel", "Linux 6.18");
-    Map<String, Object> options = new TreeMap<>();
-    options.put("rate", (long) ratePerSecond);
-    options.put("clients", 2L);
-    options.put(or("conf"), or("broker.properties"));
-    return new RunHeading(
-        List.of(
-            "ordeal",
-            "run",
-            "durability",
-            "--topology",
-            "dledger",
-            "--flush",
-            "sync",
-            "--faults",
-            or("kill,partition"),
-            "--time",
-            seconds + "s",
-            "--seed",
-            "1"),
-        "0.1.0",
-        "25.0.1+8",
-        or("durability"),
-        or("rocketmq:5.1.0"),
+  RunInfo info() {
+    return info(Flush.SYNC, "process");
+  }
+
+  RunInfo info(Flush flush, String runtime) {
+    Map<String, String> machine = Map.of("processors", "8", "memory", or("32 GiB"));
+    List<String> command = List.of("ordeal", "gate", "--faults", or("kill,partition"));
+    RunSpec spec =
+        RunSpec.of(or("durability"))
+            .withSystem(or("rocketmq:5.1.0"))
+            .withCluster(Servers.of(Topology.DLEDGER, flush).withRuntime(runtime))
+            .withRate(ratePerSecond);
+    Guarantee guarantee =
+        new Guarantee(true, or("An acknowledged message survives the loss of any one node."));
+    return new RunInfo(
+        new Origin(command, "0.1.0", "25.0.1+8", "2026-11-24T02:14:07Z", machine, null),
+        spec,
         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
-        or("dledger"),
-        or("sync"),
-        "process",
-        1,
-        or("An acknowledged message survives the loss of any one node."),
-        "2026-11-24T02:14:07Z",
-        machine,
-        Map.of("n9", "<shop>"),
-        List.of("Changed in n9, since <so>: a=1."),
-        options);
+        SystemTraits.apache("rocketmq:5.1.0", ""),
+        new Setup(
+            Map.of("inSyncReplicas", or("2"), "maxIndexNum", "9"),
+            List.of(),
+            List.of("Changed in n9, since <so>: a=1."),
+            null,
+            null,
+            null),
+        Criteria.of(guarantee, List.of("durability")),
+        null);
   }
 
   Results results() {
@@ -526,6 +527,10 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
             spread = 0.4e9 + random.nextDouble() * 1.9e9;
           }
           histogram.recordValue((long) spread);
+        }
+        if (kind.equals("send") && troubled) {
+          histogram.setTag(new FaultLatencyTag(second < 30 ? 0 : 1, true).toString());
+          writer.outputIntervalHistogram(second, second + 1.0, histogram, 1e6);
         }
         histogram.setTag(kind + letters + "-" + phase);
         histogram.setStartTimeStamp(second * 1_000L);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.summary.SummaryWriter;
 
 /** Writes sample pages and pictures of them into a directory, for people to look at. */
 final class ScreenshotGallery {
@@ -30,7 +31,10 @@ final class ScreenshotGallery {
       }
     }
     Path store = directory.resolve("store");
-    Path index = Files.writeString(store.resolve("index.html"), StoreIndex.page(store));
+    Path summary = new SummaryWriter(JenkinsHeaderIT.gate(store)).write(store);
+    shoot(directory, summary, "summary-wide", 1400, 3000, false);
+    shoot(directory, summary, "summary-phone", 500, 6000, false);
+    Path index = Files.writeString(store.resolve("runs.html"), StoreIndex.page(store));
     shoot(directory, index, "index", 1400, 500, false);
   }
 

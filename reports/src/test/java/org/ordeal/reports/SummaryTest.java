@@ -2,11 +2,13 @@ package org.ordeal.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -14,8 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.GuaranteeKind;
+import org.ordeal.history.GuaranteeStatus;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.WarmUpFigures;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.reports.summary.SummaryAnswer;
 import org.ordeal.reports.summary.SummaryRow;
@@ -64,6 +72,9 @@ class SummaryTest {
   @CsvSource({
     "PASS, 0, 0, 0",
     "PASS_WITH_HARM, 0, 0, 0",
+    "RARE, 0, 0, 1",
+    "INHERITED, 0, 0, 1",
+    "ACCEPTED, 0, 0, 1",
     "NOT_RUN, 0, 1, 1",
     "UNKNOWN, 0, 1, 0",
     "FAIL, 1, 0, 0"
@@ -132,6 +143,131 @@ class SummaryTest {
         .doesNotContainPattern("[^\\\\]<(img|script)");
   }
 
+  private SummaryRun run(String name, Flush flush, UnaryOperator<RunInfo> change, int faults)
+      throws IOException {
+    SampleRun sample = new SampleRun(Verdict.PASS, 1, 60, "");
+    RunDirectory run = new RunDirectory(sample.write(store.resolve(name)));
+    RunInfo info = change.apply(sample.info(flush, "process"));
+    run.write(info);
+    ObjectNode results = SampleRun.JSON.valueToTree(sample.results());
+    if (faults < 2) {
+      results.withArray("faults").remove(1);
+    }
+    SampleRun.JSON.writeValue(run.results().toFile(), results);
+    return new SummaryRun(
+        run.path(), "dledger", flush.property(), info.runtime(), run.readResults());
+  }
+
+  private static SummaryWriter writer(SummaryRun... runs) {
+    return new SummaryWriter(
+        new Summary("", Verdict.PASS, "", List.of(), List.of(runs), List.of()));
+  }
+
+  private static List<String> latencyHeadings(SummaryWriter writer) {
+    return writer.lines().stream()
+        .filter(line -> line.startsWith("median"))
+        .map(line -> line.replaceAll(".*maximum +| +(?= )", ""))
+        .toList();
+  }
+
+  @Test
+  void shouldGiveEachFaultItsHistogramInBothModes() throws IOException {
+    SummaryWriter writer =
+        writer(run("a", Flush.ASYNC, info -> info, 2), run("s", Flush.SYNC, info -> info, 2));
+
+    assertThat(latencyHeadings(writer)).containsExactly("SYNC_FLUSH ASYNC_FLUSH");
+    assertThat(writer.lines())
+        .anyMatch(line -> line.matches("kill:\\w+( +\\S+ ms / \\S+ s / \\S+ s; outage: 2.1 s){2}"));
+    assertThat(writer.write(store))
+        .content()
+        .contains("Latency, no fault (cold)", "Latency, kill:", "Latency, partition:")
+        .containsPattern("median [^<]* with SYNC_FLUSH, [^<]* with ASYNC_FLUSH .cold JVMs.");
+  }
+
+  @Test
+  void shouldPutOnlyLikeRunsSideBySide() throws IOException {
+    SummaryRun sync = run("sync", Flush.SYNC, info -> info, 2);
+    SummaryRun otherFaults = run("faults", Flush.ASYNC, info -> info, 1);
+    SummaryRun otherRate =
+        run("rate", Flush.ASYNC, info -> info.with(info.spec().withRate(9), info.criteria()), 2);
+    SummaryRun warm =
+        run("warm", Flush.ASYNC, info -> info.warmed(new WarmUpFigures(9_000, 500)), 2);
+
+    for (SummaryRun unlike : List.of(otherFaults, otherRate, warm)) {
+      assertThat(latencyHeadings(writer(sync, unlike)))
+          .containsExactlyInAnyOrder("SYNC_FLUSH", "ASYNC_FLUSH");
+    }
+    SummaryRun twin = run("twin", Flush.ASYNC, info -> info, 2);
+    assertThat(latencyHeadings(writer(sync, otherFaults, twin)))
+        .containsExactly("SYNC_FLUSH ASYNC_FLUSH", "ASYNC_FLUSH");
+  }
+
+  @Test
+  void shouldShowNoLatencyOfARunThatOnlyHoldsTheBroker() throws IOException {
+    SummaryRun run = run("holds", Flush.SYNC, info -> info, 1);
+    ObjectNode results = SampleRun.JSON.valueToTree(run.results());
+    results.withObject("/faults/0/traits").putArray("effects").add("tests-acknowledgements");
+    Results held = SampleRun.JSON.treeToValue(results, Results.class);
+
+    assertThat(latencyHeadings(writer(run))).hasSize(1);
+    assertThat(latencyHeadings(writer(new SummaryRun(run.directory(), "", "", "process", held))))
+        .isEmpty();
+  }
+
+  @Test
+  void shouldNameTheGuaranteesThatNoRunHasTested() throws IOException {
+    SummaryRun first = tested("first", GuaranteeKind.STORED);
+    SummaryRun second = tested("second", GuaranteeKind.SYNCED);
+
+    assertThat(writer(first, second).lines()).contains("Not tested: the expiry of old files");
+    assertThat(ReportWriter.page(first.directory()))
+        .contains("the flush mode; the expiry of old files; speed", "nothing was there to test");
+  }
+
+  private SummaryRun tested(String name, GuaranteeKind tested) throws IOException {
+    RunDirectory run = new RunDirectory(run(name, Flush.SYNC, info -> info, 2).directory());
+    ObjectNode results = SampleRun.JSON.valueToTree(run.readResults());
+    results.putPOJO(
+        "guarantees",
+        Stream.of(GuaranteeKind.STORED, GuaranteeKind.SYNCED, GuaranteeKind.EXPIRY)
+            .map(
+                kind ->
+                    new GuaranteeStatus(kind, kind == tested, false, "nothing was there to test"))
+            .toList());
+    SampleRun.JSON.writeValue(run.results().toFile(), results);
+    return new SummaryRun(run.path(), "dledger", "SYNC_FLUSH", "process", run.readResults());
+  }
+
+  @Test
+  void shouldKeepSimulatedRunsApartAndShowNoLatencyOfThem() throws IOException {
+    SummaryRun real = run("sync", Flush.SYNC, info -> info, 2);
+    SummaryWriter writer =
+        writer(
+            new SummaryRun(
+                real.directory(), "dledger", "SYNC_FLUSH", "simulation", real.results()));
+
+    assertThat(latencyHeadings(writer)).isEmpty();
+    assertThat(writer.write(store))
+        .content()
+        .contains("dledger, simulated", "SYNC_FLUSH, simulated: 0 of 35,241")
+        .doesNotContain("Latency, no fault", "median");
+  }
+
+  @Test
+  void shouldNeverShowAnInheritedLossAsGreen() throws IOException {
+    assertThat(new SummaryWriter(plain(RowStatus.INHERITED)).write(store))
+        .content()
+        .contains("compact loss", "1 inherited");
+    assertThat(new SummaryWriter(plain(RowStatus.PASS)).write(store))
+        .content()
+        .contains("compact good");
+  }
+
+  private static Summary plain(RowStatus status) {
+    SummaryRow row = new SummaryRow("kill", "", status, "", List.of(), List.of(), List.of());
+    return new Summary("", Verdict.PASS, "", List.of(row), List.of(), List.of());
+  }
+
   @Test
   void shouldPutEachMessageIntoOneBar() throws IOException {
     Summary summary = sample(store, "x", RowStatus.PASS);
@@ -139,7 +275,8 @@ class SummaryTest {
 
     long inBars =
         Pattern.compile("<title>SYNC_FLUSH: ([\\d,]+) of")
-            .matcher(page.substring(page.indexOf("Exposure: OK")))
+            .matcher(
+                page.substring(page.indexOf("Exposure: OK"), page.indexOf("Latency, no fault")))
             .results()
             .mapToLong(bar -> Long.parseLong(bar.group(1).replace(",", "")))
             .sum();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
@@ -22,7 +23,8 @@ final class WritesAfterFaultTest {
       delimiter = '|',
       textBlock =
           """
-          * | 10300 | 27700 | false | writes resumed after 17.3 s
+          * | 10300 | 14700 | false | writes resumed after 4.3 s
+          * | 10300 | 27700 | false | writes resumed 11.7 s after the fault was lifted (it lasted 5.6 s)
           * | 10500 | 10540 | false | writes went on
           * |  2000 | 10200 | false | writes went on
           * | 30100 | 39000 | false | writes went on
@@ -43,6 +45,35 @@ final class WritesAfterFaultTest {
     assertThat(after.resumed()).isEqualTo(!unended);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {2_000, 27_000})
+  void shouldNotCountHowLongOrdealKeepsTheFaultUp(long lasts) {
+    FaultRecord kill = kill(10_000);
+    long healing = (10_400 + lasts) * MILLI;
+    var evidence =
+        List.of(
+            kill.evidence().getFirst(), new Evidence(healing, "n0", "", FaultRecord.Fact.HEALING));
+    FaultRecord fault =
+        new FaultRecord(
+            "kill",
+            kill.traits(),
+            kill.target(),
+            kill.nodes(),
+            Map.of(),
+            kill.startNanos(),
+            healing + 1_000 * MILLI,
+            true,
+            evidence,
+            Map.of());
+    Window window = new Window(10_300 * MILLI, healing + 2_300 * MILLI);
+    var outages =
+        WritesAfterFault.of(
+            List.of(fault), List.of(new Unavailability("*", 0, 0, List.of(window))));
+
+    assertThat(outages.getFirst().nanos()).isEqualTo(2_300 * MILLI);
+    assertThat(WritesAfterFault.worst(outages)).isEqualTo("until lifted + 2.3 s");
+  }
+
   private static FaultRecord kill(long at) {
     return new FaultRecord(
         "kill",
@@ -53,7 +84,9 @@ final class WritesAfterFaultTest {
         at * MILLI,
         (at + 8_000) * MILLI,
         true,
-        List.of(new Evidence((at + 400) * MILLI, "n0", "gone", FaultRecord.Fact.ENDED)),
+        List.of(
+            new Evidence((at + 400) * MILLI, "n0", "gone", FaultRecord.Fact.ENDED),
+            new Evidence((at + 6_000) * MILLI, "n0", "healing", FaultRecord.Fact.HEALING)),
         Map.of());
   }
 }

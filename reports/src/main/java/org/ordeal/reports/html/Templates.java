@@ -125,8 +125,8 @@ public final class Templates {
     return TextFiles.write(file, fill(template, model));
   }
 
-  /** Writes the report of a run in the same way. It holds uPlot, with its licence. */
-  public static Path writeRun(Path file, Map<String, ?> model) throws IOException {
+  /** Returns the report of a run. It holds uPlot, with its licence. */
+  public static String runPage(Map<String, ?> model) throws IOException {
     Properties jar = new Properties();
     jar.load(new StringReader(resource("/META-INF/maven/org.webjars.npm/uplot/pom.properties")));
     String uplot = "/META-INF/resources/webjars/uplot/" + jar.getProperty("version");
@@ -139,7 +139,7 @@ public final class Templates {
                 "charts.js",
                 "timeline.js",
                 "inspector.js");
-    return TextFiles.write(file, fill("reports/run.html", model, style, script));
+    return fill("reports/run.html", model, style, script);
   }
 
   /** Joins resources. A browser drops carriage returns before it compares a script's digest. */

@@ -4,90 +4,67 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 import org.ordeal.history.text.Plurals;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.reports.html.Figures;
-import org.ordeal.reports.timeline.LatencySummary;
 
-/**
- * The figures of one cluster in one flush mode, added up over its runs.
- *
- * @param latency of acknowledged sends before the first fault
- * @param exposure from the acknowledgement of a message until one disk had it
- */
-record FlushMode(
-    String cluster, String flush, List<Results> runs, TimeChart latency, TimeChart exposure) {
+/** The counts of one cluster in one flush mode, added up over its runs. */
+record FlushMode(String cluster, String flush, List<Results> runs) {
   static final List<String> HEADINGS =
-      List.of(
-          "linearizable", "acknowledged", "lost", "OK before any disk", "p99", "longest outage");
+      List.of("linearizable", "acknowledged", "lost", "OK before any disk", "runs");
 
-  private static final String NOT_MEASURED = "not measured";
-
-  /** Reads the latency logs, and returns the modes by cluster, SYNC_FLUSH first. */
+  /** Returns the modes by cluster, in the order of {@link #variants}. */
   static List<FlushMode> of(List<SummaryRun> runs) {
+    List<String> variants = variants(runs);
     var order =
-        Comparator.comparing(SummaryRun::cluster)
-            .thenComparing(SummaryRun::flush, Comparator.reverseOrder());
-    Map<SummaryRun, List<SummaryRun>> alike = new TreeMap<>(order);
-    runs.forEach(run -> alike.computeIfAbsent(run, _ -> new ArrayList<>()).add(run));
-    return alike.values().stream().map(FlushMode::sum).toList();
+        Comparator.comparing(SummaryRun::title)
+            .thenComparingInt(run -> variants.indexOf(run.flush()));
+    Map<SummaryRun, List<Results>> alike = new TreeMap<>(order);
+    runs.forEach(run -> alike.computeIfAbsent(run, _ -> new ArrayList<>()).add(run.results()));
+    return alike.entrySet().stream()
+        .map(one -> new FlushMode(one.getKey().title(), one.getKey().flush(), one.getValue()))
+        .toList();
   }
 
-  private static FlushMode sum(List<SummaryRun> runs) {
-    Histogram latency = new Histogram(3);
-    Histogram exposure = new Histogram(3);
-    long never = 0;
-    for (SummaryRun run : runs) {
-      latency.add(LatencySummary.read(run.directory().resolve("latency.hlog")).acknowledgedSends());
-      Optional<TimeToDurable> times = run.results().exposure().oneCopy();
-      times.map(TimeToDurable::histogram).ifPresent(exposure::add);
-      never += times.map(TimeToDurable::never).orElse(0L);
-    }
-    return new FlushMode(
-        runs.getFirst().cluster(),
-        runs.getFirst().flush(),
-        runs.stream().map(SummaryRun::results).toList(),
-        new TimeChart(latency, 0),
-        new TimeChart(exposure, never));
+  /** Returns the names of the modes: SYNC_FLUSH first, then the others as they come. */
+  static List<String> variants(List<SummaryRun> runs) {
+    return runs.stream()
+        .map(SummaryRun::flush)
+        .distinct()
+        .sorted(Comparator.comparing(name -> !name.equals(Flush.SYNC.property())))
+        .toList();
   }
 
   /** Returns a text for each of the {@link #HEADINGS}. */
   public List<String> cells() {
-    long acknowledged = total(run -> run.messages().acknowledged());
-    String exposed =
-        Figures.count(exposure.total() - exposure.nanos().getCountAtValue(0))
-            + (exposure.total() == acknowledged
-                ? ""
-                : " of %s measured".formatted(Figures.count(exposure.total())));
-    double outage =
-        runs.stream()
-            .filter(run -> !hasOnlyHolds(run))
-            .mapToDouble(Results::longestOutageMillis)
-            .max()
-            .orElse(0);
-    boolean watched = runs.stream().anyMatch(run -> run.checks().containsKey("availability"));
     return List.of(
         linearizable(),
-        Figures.count(acknowledged),
+        Figures.count(acknowledged()),
         lost(),
-        exposure.total() == 0 ? NOT_MEASURED : exposed,
-        latency.total() == 0 ? NOT_MEASURED : latency.at(99),
-        outage > 0 ? Figures.duration(outage * 1e6) : watched ? "none" : NOT_MEASURED);
+        exposed(),
+        Figures.count(runs.size()));
   }
 
-  /** In such a run, Ordeal itself keeps the broker from answering for as long as it chooses. */
-  private static boolean hasOnlyHolds(Results run) {
-    return !run.faults().isEmpty()
-        && run.faults().stream().allMatch(one -> one.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS));
+  long acknowledged() {
+    return total(run -> run.messages().acknowledged());
+  }
+
+  private String exposed() {
+    List<TimeToDurable> times =
+        runs.stream().flatMap(run -> run.exposure().oneCopy().stream()).toList();
+    long measured = times.stream().mapToLong(TimeToDurable::messages).sum();
+    if (measured == 0) {
+      return "not measured";
+    }
+    return Figures.count(times.stream().mapToLong(TimeToDurable::exposed).sum())
+        + (measured == acknowledged() ? "" : " of %s measured".formatted(Figures.count(measured)));
   }
 
   /** A check passes if its anomalies are waived, but its history is not linearizable. */
@@ -117,7 +94,7 @@ record FlushMode(
     return run.checks().values().stream().filter(one -> one.check().startsWith("linearizable-"));
   }
 
-  private String lost() {
+  String lost() {
     long unknown = total(run -> run.messages().undecided());
     long lost = total(Results::missingMessages) - unknown;
     long permitted = total(FlushMode::permitted);

@@ -11,7 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ordeal.history.GuaranteeKind;
+import org.ordeal.history.GuaranteeStatus;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.summary.SummaryRow.RowStatus;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
 
 /**
@@ -74,6 +79,55 @@ public record Summary(
     return new Summary(subject, verdict, headline, answers, rows, runs, all);
   }
 
+  /**
+   * Returns the same summary with what Knossos said, or why it could not be asked. Without such
+   * sentences, a page says that Knossos did not run.
+   */
+  public Summary withKnossos(List<String> sentences) {
+    List<SummarySection> all = new ArrayList<>(sections);
+    all.add(new SummarySection("Knossos", SectionStyle.KNOSSOS, sentences));
+    return new Summary(subject, verdict, headline, answers, rows, runs, all);
+  }
+
+  /** Returns the guarantees that no run has tested, each as a noun phrase. */
+  private List<String> untestedGuarantees() {
+    return runs.stream()
+        .flatMap(run -> run.results().guarantees().stream())
+        .map(GuaranteeStatus::kind)
+        .distinct()
+        .sorted()
+        .filter(kind -> runs.stream().noneMatch(run -> run.results().tested(kind)))
+        .map(GuaranteeKind::describe)
+        .toList();
+  }
+
+  /** Returns the same summary with those guarantees first among what was not tested. */
+  Summary withUntestedGuarantees() {
+    List<String> lines = new ArrayList<>(untestedGuarantees());
+    lines.addAll(lines(SectionStyle.NOT_TESTED));
+    List<SummarySection> all = new ArrayList<>(sections);
+    all.removeIf(section -> section.style() == SectionStyle.NOT_TESTED);
+    all.add(new SummarySection("Not tested", SectionStyle.NOT_TESTED, lines));
+    return new Summary(subject, verdict, headline, answers, rows, runs, all);
+  }
+
+  /** Returns the lines of the sections of one style. */
+  List<String> lines(SectionStyle style) {
+    return sections.stream()
+        .filter(section -> section.style() == style)
+        .flatMap(section -> section.lines().stream())
+        .toList();
+  }
+
+  /** Returns the colour of the page's header. A pass with any harm in it is not green. */
+  public String tone() {
+    boolean harm =
+        !lines(SectionStyle.ADVICE).isEmpty()
+            || rows.stream().anyMatch(row -> row.status().isExcused())
+            || answers.stream().anyMatch(answer -> answer.status() != RowStatus.PASS);
+    return verdict == Verdict.PASS && harm ? "loss" : Figures.tone(verdict);
+  }
+
   /** Returns the summary of a command that has no result yet. */
   public static Summary empty(String subject) {
     return new Summary(subject, Verdict.UNKNOWN, "", List.of(), List.of(), List.of());
@@ -107,7 +161,7 @@ public record Summary(
     return switch (runtime) {
       case "process" -> "as processes, not in containers";
       case "container" -> "in containers, started by Testcontainers";
-      case "simulation" -> "simulated, in one JVM with a virtual clock";
+      case Servers.SIMULATION -> "simulated, in one JVM with a virtual clock";
       default -> "in the runtime " + runtime;
     };
   }

@@ -25,9 +25,15 @@ public record SummaryRow(
   /** The outcome of a row, the worst first. */
   public enum RowStatus {
     FAIL(Verdict.FAIL, "fail", "bad"),
+    /** A failure that was seen too seldom to tell whether the baseline has it too. */
+    RARE(Verdict.PASS, "rare", "loss"),
     UNKNOWN(Verdict.UNKNOWN, "unknown", "unsure"),
     NOT_RUN(Verdict.UNKNOWN, "not run", "plain"),
-    /** A pass with a permitted loss, a risk of one, or an accepted failure. It is never green. */
+    /** A failure that the baseline has too. */
+    INHERITED(Verdict.PASS, "inherited", "loss"),
+    /** A failure that the user has examined and accepted. */
+    ACCEPTED(Verdict.PASS, "accepted", "loss"),
+    /** A pass with a permitted loss, or a risk of one. It is never green. */
     PASS_WITH_HARM(Verdict.PASS, "pass", "loss"),
     PASS(Verdict.PASS, "pass", "good");
 
@@ -42,12 +48,22 @@ public record SummaryRow(
       this.word = word;
       this.tone = tone;
     }
+
+    /** Returns whether a guarantee was violated, and that does not fail the command. */
+    public boolean isExcused() {
+      return this == RARE || this == INHERITED || this == ACCEPTED;
+    }
   }
 
   public SummaryRow {
     advice = List.copyOf(advice);
     details = List.copyOf(details);
     evidence = evidence.stream().distinct().toList();
+  }
+
+  /** Returns whether JUnit XML has it as skipped: it is neither a success nor a reason to fail. */
+  public boolean skipped() {
+    return status == RowStatus.NOT_RUN || status.isExcused();
   }
 
   public Verdict verdict() {

@@ -22,6 +22,10 @@ public record SummarySection(
     SETTINGS,
     /** Limits of the answer. The first screen has their beginning, and links to the whole list. */
     NOT_TESTED,
+    /** The answers of Knossos, or why it gave none; on the first screen. */
+    KNOSSOS,
+    /** A table with a column for each variant of a cluster. It comes before all other results. */
+    COMPARISON,
     LIST,
     /** A list of which a terminal shows only the beginning. */
     LONG_LIST,
@@ -41,6 +45,9 @@ public record SummarySection(
 
   /** Returns the table and the lines as plain text. Rows with equal cells share one line. */
   public List<String> plain() {
+    if (style == SectionStyle.COMPARISON) {
+      return Stream.concat(SummaryWriter.aligned(table).stream(), lines.stream()).toList();
+    }
     Map<List<String>, List<String>> names = new LinkedHashMap<>();
     for (List<String> row : table) {
       names.computeIfAbsent(row.subList(1, row.size()), _ -> new ArrayList<>()).add(row.getFirst());

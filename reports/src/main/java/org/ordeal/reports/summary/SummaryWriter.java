@@ -26,6 +26,12 @@ public final class SummaryWriter {
   /** Name of the page. Beside it are summary.css, summary.md and junit.xml. */
   public static final String PAGE = "index.html";
 
+  /** Name of the page's style sheet. */
+  public static final String STYLE = "summary.css";
+
+  /** Most tables of latencies in a terminal; a large gate has one for each cluster. */
+  private static final int MAX_GROUPS = 3;
+
   /** Characters that a terminal shows of a long list. */
   private static final int PREVIEW = 100;
 
@@ -37,12 +43,14 @@ public final class SummaryWriter {
 
   private final Summary summary;
   private final List<FlushMode> modes;
+  private final SummaryOverview overview;
   private final List<SummaryRun> tables;
 
   /** Reads the latency logs of the runs; a run without one adds no latencies. */
-  public SummaryWriter(Summary summary) {
-    this.summary = summary;
+  public SummaryWriter(Summary given) {
+    this.summary = given.withUntestedGuarantees();
     this.modes = FlushMode.of(summary.runs());
+    this.overview = SummaryOverview.of(summary, LikeRuns.of(summary.runs()));
     this.tables =
         summary.runs().stream()
             .filter(run -> !run.results().acknowledgements().cells().isEmpty())
@@ -65,7 +73,7 @@ public final class SummaryWriter {
   /** Replaces the files in a directory, each atomically, and returns the page. */
   public Path write(Path directory) throws IOException {
     Map<String, Object> model = model(Files.createDirectories(directory));
-    for (String name : List.of("junit.xml", PAGE, "summary.md", "summary.css")) {
+    for (String name : List.of("junit.xml", PAGE, "summary.md", STYLE)) {
       Templates.write(directory.resolve(name), "reports/summary/" + name, model);
     }
     return directory.resolve(PAGE);
@@ -85,7 +93,7 @@ public final class SummaryWriter {
         Map.entry("modes", modes),
         Map.entry("tables", tables),
         Map.entry("headings", FlushMode.HEADINGS),
-        Map.entry("edges", TimeChart.EDGES_MILLIS),
+        Map.entry("overview", overview),
         Map.entry("links", new RunLinks(directory.toRealPath())));
   }
 
@@ -93,6 +101,22 @@ public final class SummaryWriter {
   public List<String> lines() {
     List<String> lines = new ArrayList<>(List.of(summary.subject(), ""));
     lines.addAll(rows());
+    // A comparison has these figures already.
+    if (summary.lines(SectionStyle.COMPARISON).isEmpty()) {
+      lines.addAll(figures());
+    }
+    lines.addAll(sections());
+    overview.observations().stream()
+        .limit(MAX_GROUPS)
+        .forEach(
+            one -> lines.add("Also seen (%s): %s".formatted(one.run().flush(), one.sentence())));
+    lines.addAll(summary.howTested());
+    summary.answers().forEach(answer -> lines.add(answer.question() + " " + answer.text()));
+    return lines;
+  }
+
+  private List<String> figures() {
+    List<String> lines = new ArrayList<>();
     for (var cluster :
         modes.stream().collect(groupingBy(FlushMode::cluster, TreeMap::new, toList())).entrySet()) {
       List<List<String>> table =
@@ -101,6 +125,11 @@ public final class SummaryWriter {
       lines.add("");
       lines.addAll(aligned(table));
     }
+    List<LikeRuns> timed = overview.groups().stream().filter(LikeRuns::hasLatencies).toList();
+    for (LikeRuns group : timed.size() <= MAX_GROUPS ? timed : List.<LikeRuns>of()) {
+      lines.addAll(List.of("", "Latency (%s; %s):".formatted(group.cluster(), group.conditions())));
+      lines.addAll(aligned(group.table()));
+    }
     if (tables.size() <= MAX_TABLES) {
       for (SummaryRun run : tables) {
         lines.addAll(
@@ -108,7 +137,11 @@ public final class SummaryWriter {
         lines.addAll(run.results().acknowledgements().lines());
       }
     }
-    lines.add("");
+    return lines;
+  }
+
+  private List<String> sections() {
+    List<String> lines = new ArrayList<>(List.of(""));
     for (SummarySection section : summary.sections()) {
       if (section.style() == SectionStyle.LONG_LIST || section.style() == SectionStyle.NOT_TESTED) {
         String all = String.join("; ", section.lines());
@@ -122,8 +155,6 @@ public final class SummaryWriter {
         section.plain().forEach(line -> lines.add("  " + line));
       }
     }
-    lines.addAll(summary.howTested());
-    summary.answers().forEach(answer -> lines.add(answer.question() + " " + answer.text()));
     return lines;
   }
 

@@ -27,6 +27,7 @@ import org.ordeal.history.ClusterEvent.NodeStarted;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
+import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -58,12 +59,15 @@ public final class HistorySummary {
   private final List<List<Object>> events = new ArrayList<>();
   private final ReplicaContents replicas;
   private final LogSelection errors;
+  private final RunObservations observations;
   private long lastWriteNanos;
   private long startNanos = -1;
   private long endNanos;
   private @Nullable String problem;
 
-  private HistorySummary(List<QueueOffset> places, Set<Long> focusSeconds) {
+  private HistorySummary(
+      List<FaultRecord> faults, List<QueueOffset> places, Set<Long> focusSeconds) {
+    observations = new RunObservations(faults);
     replicas = new ReplicaContents(places);
     errors = new LogSelection(focusSeconds, MAX_ERROR_CHARACTERS);
   }
@@ -84,7 +88,7 @@ public final class HistorySummary {
 
   /** A summary of nothing, with the reason why. */
   public static HistorySummary none(String why) {
-    HistorySummary summary = new HistorySummary(List.of(), Set.of());
+    HistorySummary summary = new HistorySummary(List.of(), List.of(), Set.of());
     summary.problem = why;
     return summary;
   }
@@ -96,8 +100,12 @@ public final class HistorySummary {
    * @param focusSeconds seconds of the run whose failed requests are preferred
    */
   public static HistorySummary read(
-      Path file, HistorySource content, List<QueueOffset> places, Set<Long> focusSeconds) {
-    HistorySummary summary = new HistorySummary(places, focusSeconds);
+      Path file,
+      HistorySource content,
+      List<FaultRecord> faults,
+      List<QueueOffset> places,
+      Set<Long> focusSeconds) {
+    HistorySummary summary = new HistorySummary(faults, places, focusSeconds);
     try {
       summary.problem = HistoryReader.readAll(content, (line, _) -> summary.add(line)).orElse(null);
     } catch (IOException | RuntimeException e) {
@@ -118,6 +126,9 @@ public final class HistorySummary {
     endNanos = Math.max(endNanos, operation.time());
     if (operation.byNemesis()) {
       ClusterEvent event = ClusterEvent.of(operation);
+      if (event instanceof ProcessorsUsed used) {
+        observations.add(operation.time(), used);
+      }
       switch (event) {
         case RoleChanged change -> role(operation, change);
         case ProcessorsUsed _,
@@ -134,6 +145,7 @@ public final class HistorySummary {
       }
       return;
     }
+    observations.add(operation);
     String f = operation.f();
     startNanos = startNanos < 0 ? operation.time() : startNanos;
     if (operation.type() == OperationType.INVOKE) {
@@ -193,6 +205,11 @@ public final class HistorySummary {
   /** Returns the reason why this may be incomplete; null where it is complete. */
   public @Nullable String problem() {
     return problem;
+  }
+
+  /** Returns a sentence for each symptom that violates no guarantee. */
+  public List<String> observations() {
+    return observations.sentences();
   }
 
   /** Returns the names of the load's operations, without those by which Ordeal inspects. */

@@ -13,9 +13,11 @@ import java.util.TreeMap;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
+import org.HdrHistogram.PackedHistogram;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.FaultLatencyTag;
 import org.ordeal.history.format.LatencyTag;
 import org.ordeal.history.format.LatencyTag.Phase;
 
@@ -37,6 +39,7 @@ public final class LatencySummary {
 
   private final Map<LatencyTag, Histogram> byTag = new HashMap<>();
   private final Map<String, Map<Long, Histogram>> overTime = new TreeMap<>();
+  private final Map<FaultLatencyTag, Histogram> byFault = new HashMap<>();
   private long intervalMillis = 1_000;
   private @Nullable String problem;
 
@@ -69,6 +72,11 @@ public final class LatencySummary {
   }
 
   private void add(Histogram histogram, double startSeconds) {
+    FaultLatencyTag fault = FaultLatencyTag.parse(histogram.getTag());
+    if (fault != null) {
+      byFault.computeIfAbsent(fault, _ -> new PackedHistogram(3)).add(histogram);
+      return;
+    }
     LatencyTag tag = LatencyTag.parse(histogram.getTag());
     if (tag == null || histogram.getTotalCount() == 0 || LogOperations.inspects(tag.operation())) {
       return;
@@ -193,11 +201,30 @@ public final class LatencySummary {
   }
 
   /**
-   * Returns a new histogram of the sends that were acknowledged between the warm-up and the first
-   * fault. Later sends show the length of an outage, not the cost of a flush mode.
+   * Returns the writes between the warm-up and the first fault. Later writes show the length of an
+   * outage, not the cost of a flush mode.
    */
-  public Histogram acknowledgedSends() {
-    LatencyTag tag = new LatencyTag("send", Phase.BEFORE, hasOutcomes() ? OperationType.OK : null);
-    return byTag.getOrDefault(tag, new Histogram(3)).copy();
+  public TimeChart beforeFaults() {
+    TimeChart all = TimeChart.empty();
+    for (var one : byTag.entrySet()) {
+      LatencyTag tag = one.getKey();
+      if (tag.phase() != Phase.BEFORE || !LogOperations.writes(tag.operation())) {
+        continue;
+      }
+      if (tag.outcome() == OperationType.OK || !hasOutcomes()) {
+        all = all.plus(new TimeChart(one.getValue(), 0));
+      } else if (tag.outcome() != null) {
+        all = all.plus(new TimeChart(new Histogram(3), one.getValue().getTotalCount()));
+      }
+    }
+    return all;
+  }
+
+  /** Returns the writes that a fault has met, by its position in the run's faults. */
+  public TimeChart under(int fault) {
+    Histogram none = new Histogram(3);
+    return new TimeChart(
+        byFault.getOrDefault(new FaultLatencyTag(fault, true), none),
+        byFault.getOrDefault(new FaultLatencyTag(fault, false), none).getTotalCount());
   }
 }

@@ -4,22 +4,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results;
-import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.Unavailability;
 
 /** Everything of a run that has a time. Times are nanoseconds since its start. */
 public record RunTimeline(Results results, HistorySummary history, LatencySummary latencies) {
-
-  /** Returns when the lost messages of each failure were acknowledged. */
-  public List<Failure.Span> lostSpans() {
-    return results.failures().stream()
-        .filter(failure -> failure.anomalies().containsKey(AnomalyKind.LOST))
-        .flatMap(failure -> Stream.ofNullable(failure.acknowledged()))
-        .toList();
-  }
 
   /** Returns the cluster as a whole first, then the queues that were out longest. */
   public List<Unavailability> outages() {

@@ -13,6 +13,8 @@
   const evidence = byId("evidence");
   let moment = null;
   let life = null;
+  let story = "";
+  let started = false;
 
   const lines = [];
   for (const {node, files} of [...data.logs, {node: "clients", files: data.errors}]) {
@@ -37,10 +39,9 @@
 
   // Returns a test of a node and its text against the filters.
   function filter() {
-    const words = byId("filter").value.toLowerCase().split(/\s+/).filter(word => word !== "" && word !== "-");
+    const matches = wordFilter(byId("filter").value);
     const only = byId("node").value;
-    return (node, text) => (only === "" || node === only || node === "Ordeal") && words.every(word =>
-      word.startsWith("-") ? !text.toLowerCase().includes(word.slice(1)) : text.toLowerCase().includes(word));
+    return (node, text) => (only === "" || node === only || node === "Ordeal") && matches(text);
   }
 
   let matching = [];
@@ -216,9 +217,14 @@
     evidence.replaceChildren();
     evidence.scrollTop = 0;
     ({logs: showLogs, replicas: showReplicas, threads: showThreads})[tab]?.();
+    if (started) {
+      address.set({at: moment?.toFixed(3) ?? "", tab, story, filter: byId("filter").value, node: byId("node").value,
+        level: byId("level").selectedIndex === 0 ? "" : byId("level").value});
+    }
   }
 
   function setStory(target) {
+    story = target?.slice(1) ?? "";
     life = target && document.querySelector(target + " .life").cloneNode(true);
     all("a.mark").forEach(mark => mark.classList.toggle("chosen", mark.hash === target));
     byId("story").replaceChildren(...life ? [life] : []);
@@ -265,12 +271,30 @@
     open(inspector.dataset.tab);
   };
 
+  // The inspector sticks to the bottom of the window, and must not hide what the keyboard reaches.
+  addEventListener("focusin", ({target}) => {
+    if (target.closest?.("#tracks") && target !== byId("tracks") && !target.matches(":hover")) {
+      target.scrollIntoView({block: "nearest"});
+      scrollBy(0, Math.max(0, target.getBoundingClientRect().bottom + 8 - inspector.getBoundingClientRect().top));
+    }
+  });
+
+  byId("filter").value = address.get("filter") ?? "";
+  for (const name of ["node", "level"]) {
+    byId(name).selectedIndex = Math.max(0, [...byId(name).options].findIndex(one => one.value === address.get(name)));
+  }
   match();
   open("");
   const worst = document.querySelector("a.mark");
-  if (worst) {
+  const at = parseFloat(address.get("at"));
+  if (Number.isFinite(at)) {
+    const chosen = address.get("story") ?? "";
+    setStory(/^anomaly-\d+$/.test(chosen) && byId(chosen) ? "#" + chosen : null);
+    timeline.select(at, all("#tabs [data-tab]").find(one => one.dataset.tab === address.get("tab"))?.dataset.tab ?? "");
+  } else if (worst && address.get("view") === null) {
     // On a small screen, an open inspector would cover the timeline.
     const room = innerHeight - worst.getBoundingClientRect().bottom;
     choose(worst.hash, narrow() || room < 250 ? "" : "logs");
   }
+  started = true;
 })();

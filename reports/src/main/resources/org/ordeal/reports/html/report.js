@@ -1,4 +1,26 @@
 "use strict";
+// The state of a page, in the query of its address: it survives a reload, and can be sent to others.
+const address = (() => {
+  const state = new URLSearchParams(location.search);
+  let pending = 0;
+  return {
+    get: name => state.get(name),
+    // An empty value removes its name. Browsers limit how often the address may change.
+    set(values) {
+      Object.entries(values).forEach(([name, value]) => value === "" ? state.delete(name) : state.set(name, value));
+      clearTimeout(pending);
+      pending = setTimeout(() => history.replaceState(null, "", Object.assign(new URL(location), {search: state})), 100);
+    },
+  };
+})();
+
+// Returns a test for texts that have all of some words, and none of those that begin with a minus.
+function wordFilter(query) {
+  const words = query.toLowerCase().split(/\s+/).filter(word => word !== "" && word !== "-");
+  return text => words.every(word =>
+    word.startsWith("-") ? !text.toLowerCase().includes(word.slice(1)) : text.toLowerCase().includes(word));
+}
+
 (() => {
   document.documentElement.classList.add("scripted");
 
@@ -30,6 +52,41 @@
       }
     });
   }
+
+  // The list of a store's runs.
+  const filter = document.getElementById("run-filter");
+  if (filter !== null) {
+    const rows = [...document.querySelectorAll(".runs tbody tr")];
+    const apply = () => {
+      const matches = wordFilter(filter.value);
+      const shown = rows.filter(row => !(row.hidden = !matches(row.textContent)));
+      document.getElementById("run-count").textContent = shown.length < rows.length ? `${shown.length} of ${rows.length}` : "";
+    };
+    filter.value = address.get("filter") ?? "";
+    filter.oninput = () => {
+      address.set({filter: filter.value});
+      apply();
+    };
+    apply();
+  }
+
+  // The folder of a run may have been moved since its page was written.
+  const repeat = document.getElementById("repeat");
+  if (repeat !== null && location.protocol === "file:") {
+    const path = decodeURIComponent(new URL("./" + repeat.dataset.file, location).pathname).replace(/\/$/, "");
+    repeat.textContent = /^[\w./:=,+-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+  }
+
+  // A link may lead into a card that is closed.
+  function reveal() {
+    const target = document.getElementById(location.hash.slice(1));
+    for (let card = target?.closest("details"); card; card = card.parentElement.closest("details")) {
+      card.open = true;
+    }
+    target?.scrollIntoView();
+  }
+  addEventListener("hashchange", reveal);
+  addEventListener("load", reveal);
 
   addEventListener("beforeprint", () => {
     for (const card of document.querySelectorAll("details")) {

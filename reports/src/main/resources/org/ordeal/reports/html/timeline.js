@@ -171,7 +171,7 @@ const timeline = (() => {
   const weight = kind => kind === "send" ? Infinity : sum(data.load[kind].map(sum));
   Object.keys(data.load).sort((a, b) => weight(b) - weight(a)).forEach((kind, i) => {
     const parent = byId(i === 0 || /^program-(send|receive)/.test(kind) ? "charts" : "more-charts");
-    addChart(parent, kind + " per second", [["ok", "blue"], ["refused", "bad"], ["no clear answer", "amber"]],
+    addChart(parent, kind + (data.simulated ? " per simulated second" : " per second"), [["ok", "blue"], ["refused", "bad"], ["no clear answer", "amber"]],
       brief, () => rates(data.load[kind]), {filled: true});
     addSamples(parent, kind + " latency", [["maximum", "soft"], ["99 %", "orange"], ["median", "blue"]], duration,
       (data.latency[kind] ?? []).map(one => [one.nanos / 1e9, ...[one.max, one.p99, one.p50].map(nanos => Math.max(1000, nanos))]), LOG_SCALE);
@@ -202,6 +202,7 @@ const timeline = (() => {
     view.from = clamp(from, start, end - length);
     view.to = view.from + length;
     Object.assign(tracks.dataset, view);
+    address.set({view: length >= end - start ? "" : `${view.from.toFixed(3)}-${view.to.toFixed(3)}`});
     all("#zoom-out,#zoom-reset,#earlier,#later").forEach(one => { one.disabled = length >= end - start; });
     ruler.setData(ruler.data);
     charts.forEach(chart => chart.draw());
@@ -288,6 +289,11 @@ const timeline = (() => {
   byId("later").onclick = () => pan(0.5);
   byId("more").ontoggle = () => pan(0);
   ruler.hooks.setSize = [() => spans.forEach(span => place(span.element, span.from, span.to))];
-  reset();
+  const [from, to] = (address.get("view") ?? "").split("-").map(parseFloat);
+  if (from < to) {
+    show(from, to - from);
+  } else {
+    reset();
+  }
   return {start, select, share, having, events, logEnds, groups, nodeColour};
 })();

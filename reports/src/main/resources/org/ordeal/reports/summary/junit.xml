@@ -5,7 +5,7 @@
 {% set errors = summary.rows | where("status=UNKNOWN") | length %}
 {# Build servers show skipped tests as green, so a summary that does not pass needs an error. #}
 {% set extra = (summary.verdict != "PASS" and failures + errors == 0) ? 1 : 0 %}
-<testsuite name="ordeal" tests="{{ (summary.rows | length) + (summary.answers | length) + extra }}" failures="{{ failures }}" errors="{{ errors + extra }}" skipped="{{ summary.rows | where("status=NOT_RUN") | length }}">
+<testsuite name="ordeal" tests="{{ (summary.rows | length) + (summary.answers | length) + extra }}" failures="{{ failures }}" errors="{{ errors + extra }}" skipped="{{ summary.rows | where("skipped=true") | length }}">
   <properties>
 {% for section in summary.sections | where("style=SETTINGS") %}{% for line in section.lines %}
     <property name="settings.{{ loop.index + 1 }}" value="{{ line }}"/>
@@ -28,8 +28,8 @@
     <failure message="{{ row.text }}"/>
 {% elseif row.status == "UNKNOWN" %}
     <error message="{{ row.text }}"/>
-{% elseif row.status == "NOT_RUN" %}
-    <skipped message="{{ row.text }}"/>
+{% elseif row.skipped %}
+    <skipped message="{{ row.status.word }}: {{ row.text }}"/>
 {% endif %}
     <system-out>{{ row.text }}{% for line in row.advice | merge(row.details) %}&#10;{{ line }}{% endfor %}{% for run in row.evidence %}&#10;{{ links.to(run) }}{% endfor %}</system-out>
   </testcase>

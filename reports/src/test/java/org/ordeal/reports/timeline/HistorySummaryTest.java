@@ -36,7 +36,11 @@ class HistorySummaryTest {
 
     HistorySummary summary =
         HistorySummary.read(
-            Path.of("history.jsonl"), History.of(events.iterator()), List.of(), Set.of());
+            Path.of("history.jsonl"),
+            History.of(events.iterator()),
+            List.of(),
+            List.of(),
+            Set.of());
 
     assertThat(summary.roles())
         .hasSameSizeAs(events)

@@ -20,6 +20,7 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.Headline;
+import org.ordeal.reports.ReportWriter;
 import org.ordeal.reports.WritesAfterFault;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.runner.run.Interruption;
@@ -148,7 +149,10 @@ public final class Console {
     results.failedSends().stream()
         .limit(progress.brief ? BRIEF_REASONS : Long.MAX_VALUE)
         .forEach(why -> paragraph("%7d %s".formatted(why.getValue(), why.getKey())));
-    Figures.deliveries(results.deliveries()).ifPresent(this::paragraph);
+    if (!run.info().spec().cluster().simulated()) {
+      Figures.deliveries(results.deliveries()).ifPresent(this::paragraph);
+    }
+    ReportWriter.observations(run.path()).forEach(line -> paragraph("also seen: " + line));
     if (!progress.brief) {
       evidence(results, run.info());
     }

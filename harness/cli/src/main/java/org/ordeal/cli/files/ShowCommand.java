@@ -17,6 +17,8 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.Pruning;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.ReportWriter;
+import org.ordeal.reports.StoreIndex;
 import org.ordeal.runner.run.RunResults;
 import org.ordeal.runner.run.RunResults.ReportStep;
 import picocli.CommandLine.Command;
@@ -34,7 +36,7 @@ public final class ShowCommand extends Subcommand {
   @Parameters(
       paramLabel = "RUN",
       arity = "0..1",
-      description = "A directory with a report. Default: the list of all runs.")
+      description = "A run, or a folder with runs at any depth. Default: the store.")
   private @Nullable Path run;
 
   @Mixin private StoreOption store;
@@ -48,7 +50,7 @@ public final class ShowCommand extends Subcommand {
 
   @Option(
       names = "--rewrite",
-      description = "Write report.html and junit.xml of RUN again, print the path and exit.")
+      description = "Write the reports of RUN again, print the path of its page and exit.")
   private boolean rewrite;
 
   @Option(
@@ -108,11 +110,15 @@ public final class ShowCommand extends Subcommand {
       }
       return 0;
     }
-    if (run != null && !Files.exists(run.resolve("report.html"))) {
-      writeReports(run);
+    boolean hasPage = run != null && Files.exists(run.resolve(ReportWriter.PAGE));
+    boolean isRun = run != null && !hasPage && StoreIndex.isRun(run);
+    if (run != null && (isRun || !Files.isDirectory(run))) {
+      RunDirectory stored = RunDirectory.existing(run);
+      stored.info();
+      stored.readResults(); // Says now what is wrong with it; the server makes the page.
     }
     try (StoreServer server = StoreServer.start(run == null ? store.path() : run, port)) {
-      out().println(server.address() + (run == null ? "" : "report.html"));
+      out().println(server.address() + (hasPage || isRun ? ReportWriter.PAGE : ""));
       out().println("Open this address in a browser. Press Ctrl-C to stop.");
       new CountDownLatch(1).await();
     }

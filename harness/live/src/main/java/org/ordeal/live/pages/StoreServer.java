@@ -10,10 +10,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.reports.ReportWriter;
 import org.ordeal.reports.StoreIndex;
 
 /**
@@ -62,6 +64,8 @@ public final class StoreServer implements AutoCloseable {
       send(exchange, 405, TEXT, "Only GET is answered.");
     } else if (path.isEmpty()) {
       send(exchange, 200, HTML, StoreIndex.page(store));
+    } else if (file == null && lacksPage(path)) {
+      sendUnwrittenPage(exchange, path);
     } else if (file == null) {
       send(exchange, 404, TEXT, "Not in the store.");
     } else if (madePrivate(file)) {
@@ -82,6 +86,27 @@ public final class StoreServer implements AutoCloseable {
         Files.copy(file, out);
       }
     }
+  }
+
+  /** Returns whether a path names the report of a run that has none. */
+  private boolean lacksPage(String path) throws IOException {
+    Path run = ("/" + path).endsWith("/" + ReportWriter.PAGE) ? folderOf(path) : null;
+    return run != null && StoreIndex.isRun(run) && !madePrivate(run.resolve("run.json"));
+  }
+
+  private @Nullable Path folderOf(String path) {
+    return inside(path.substring(0, path.lastIndexOf('/') + 1));
+  }
+
+  private void sendUnwrittenPage(HttpExchange exchange, String path) throws IOException {
+    String page;
+    try {
+      page = ReportWriter.page(Objects.requireNonNull(folderOf(path)));
+    } catch (IOException unreadable) {
+      send(exchange, 404, TEXT, String.valueOf(unreadable.getMessage()));
+      return;
+    }
+    send(exchange, 200, HTML, page);
   }
 
   /**
@@ -119,7 +144,7 @@ public final class StoreServer implements AutoCloseable {
       case "css" -> "text/css";
       case "json" -> "application/json";
       case "xml" -> "application/xml";
-      case "md", "jsonl", "log", "hlog", "conf" -> TEXT;
+      case "md", "txt", "jsonl", "log", "hlog", "conf" -> TEXT;
       default -> "application/octet-stream";
     };
   }

@@ -57,6 +57,20 @@ class StoreServerTest {
   }
 
   @Test
+  void shouldMakeThePageOfARunThatHasNoneAndWriteNoFile() throws Exception {
+    Path run = Files.createDirectories(directory.resolve("copied"));
+    for (String file : List.of("run.json", "results.json")) {
+      Files.copy(Path.of("../verdict/src/test/findings/failed-sync", file), run.resolve(file));
+    }
+    try (StoreServer server = StoreServer.start(directory, 0)) {
+      assertThat(get(server, "").body()).contains("1 run: 1 failed", "./copied/report.html");
+      assertThat(get(server, "copied/report.html").body()).contains("messages were lost</h1>");
+      assertThat(get(server, "report.html").statusCode()).isEqualTo(404);
+    }
+    assertThat(run.resolve("report.html")).doesNotExist();
+  }
+
+  @Test
   void shouldSayThatAPortIsTakenOrAStoreMissing() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThatThrownBy(() -> StoreServer.start(directory, taken.getLocalPort()))

@@ -62,7 +62,9 @@ public record HistoryFile(
         String host = operation.byNemesis() ? null : operation.node();
         writer.write(host == null ? operation : operation.withNode(names.apply(host)));
         if (operation.byNemesis()) {
-          if (ClusterEvent.of(operation) instanceof LoadCarried) {
+          ClusterEvent event = ClusterEvent.of(operation);
+          latency.record(operation.time(), event);
+          if (event instanceof LoadCarried) {
             before.reset(); // a cold start is no saturation
           }
           continue;

@@ -6,22 +6,29 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
+import org.HdrHistogram.PackedHistogram;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.FaultLatencyTag;
 import org.ordeal.history.format.LatencyTag;
 import org.ordeal.history.format.LatencyTag.Phase;
 import org.ordeal.verdict.program.WireHistory;
 
 /**
  * Writes {@code latency.hlog}: an HdrHistogram log with one histogram a second and tag, values in
- * nanoseconds from the intended start to the completion. Every attempt is recorded twice, see
- * {@link LatencyTag}. A refusal takes a millisecond, so the times of the answers alone would make
- * an outage look fast. Not safe for use by several threads.
+ * nanoseconds from the intended start to the completion. An attempt stands in the second in which
+ * it was due, beside the fault that delayed it.
+ *
+ * <p>Every attempt is recorded twice, see {@link LatencyTag}. A refusal takes a millisecond, so the
+ * times of the answers alone would make an outage look fast. A write that meets a fault is also
+ * recorded under its {@link FaultLatencyTag}. Not safe for use by several threads.
  */
 final class LatencyLog implements AutoCloseable {
 
@@ -29,15 +36,24 @@ final class LatencyLog implements AutoCloseable {
   private static final long MAX_NANOS = 3_600 * SECOND;
   private static final int DIGITS = 3;
 
+  /** Seconds that are kept in memory. An attempt that takes longer gets a further line. */
+  private static final long OPEN_SECONDS = 120;
+
   private final HistogramLogWriter writer;
-  private final Map<String, Histogram> current = new TreeMap<>();
-  private long second;
+  private final LoadDisturbances disturbances = new LoadDisturbances();
+
+  /** By second, and then by tag. */
+  private final TreeMap<Long, Map<String, Histogram>> open = new TreeMap<>();
 
   /** By queue: the writes that have failed since its last acknowledgement. */
-  private final Map<String, List<TimedAttempt>> failedWrites = new HashMap<>();
+  private final Map<String, List<EndedAttempt>> failedWrites = new HashMap<>();
+
+  private long second;
 
   /** An invocation, and when it was due, in nanoseconds since the start of the run. */
   record TimedAttempt(Operation invocation, Phase phase, long dueNanos) {}
+
+  private record EndedAttempt(TimedAttempt attempt, long nanos) {}
 
   /**
    * @param startMillis wall-clock time of the start of the run
@@ -51,60 +67,83 @@ final class LatencyLog implements AutoCloseable {
     writer.outputLegend();
   }
 
+  /** Notes an event of the cluster, in order of time with the completions. */
+  void record(long nanos, ClusterEvent event) {
+    disturbances.add(nanos, event);
+  }
+
   /**
-   * Records one completion; times never go back by more than the histograms' second.
+   * Records one completion.
    *
    * @param completedNanos nanoseconds since the start of the run
    */
   void record(TimedAttempt attempt, OperationType outcome, long completedNanos) {
-    add(attempt, outcome, completedNanos);
+    if (completedNanos / SECOND > second) {
+      second = completedNanos / SECOND;
+      flush(open.headMap(second - OPEN_SECONDS));
+    }
+    add(attempt, tag(attempt, outcome), completedNanos);
     String f = attempt.invocation.f();
     if (!LogOperations.writes(f) && !f.equals(WireHistory.SEND)) {
-      add(attempt, null, completedNanos);
+      add(attempt, tag(attempt, null), completedNanos);
       return;
+    }
+    boolean acknowledged = outcome == OperationType.OK;
+    if (LogOperations.writes(f)) {
+      disturbances
+          .faultOf(attempt.dueNanos)
+          .ifPresent(
+              fault -> add(attempt, new FaultLatencyTag(fault, acknowledged), completedNanos));
+      if (acknowledged) {
+        disturbances.acknowledged(attempt.dueNanos, completedNanos);
+      }
     }
     // The key of a register is queue/register.
     String queue = String.valueOf(attempt.invocation.key()).split("/", 2)[0];
-    List<TimedAttempt> waiting = failedWrites.computeIfAbsent(queue, _ -> new ArrayList<>());
-    waiting.add(attempt);
-    if (outcome == OperationType.OK) {
-      waiting.forEach(one -> add(one, null, completedNanos));
+    List<EndedAttempt> waiting = failedWrites.computeIfAbsent(queue, _ -> new ArrayList<>());
+    waiting.add(new EndedAttempt(attempt, completedNanos));
+    if (acknowledged) {
+      waiting.forEach(one -> endWait(one, completedNanos));
       waiting.clear();
     }
   }
 
   /** Records the writes whose queues acknowledged nothing more until the end of the load. */
   void endLoad(long nanos) {
-    failedWrites.values().forEach(waiting -> waiting.forEach(one -> add(one, null, nanos)));
+    failedWrites.values().forEach(waiting -> waiting.forEach(one -> endWait(one, nanos)));
   }
 
-  private void add(TimedAttempt attempt, @Nullable OperationType outcome, long completedNanos) {
-    long now = completedNanos / SECOND;
-    if (now > second) {
-      flush();
-      second = now;
-    }
-    current
-        .computeIfAbsent(
-            new LatencyTag(attempt.invocation.f(), attempt.phase, outcome).toString(),
-            _ -> new Histogram(1_000, MAX_NANOS, DIGITS))
+  /** While the load is paused, no write can show that a queue works again. */
+  private void endWait(EndedAttempt write, long nanos) {
+    long paused = disturbances.pausedNanos(write.nanos, nanos);
+    add(write.attempt, tag(write.attempt, null), nanos - paused);
+  }
+
+  private static LatencyTag tag(TimedAttempt attempt, @Nullable OperationType outcome) {
+    return new LatencyTag(attempt.invocation.f(), attempt.phase, outcome);
+  }
+
+  private void add(TimedAttempt attempt, Object tag, long completedNanos) {
+    open.computeIfAbsent(attempt.dueNanos / SECOND, _ -> new TreeMap<>())
+        .computeIfAbsent(tag.toString(), _ -> new PackedHistogram(1_000, MAX_NANOS, DIGITS))
         .recordValue(Math.clamp(completedNanos - attempt.dueNanos, 0, MAX_NANOS));
   }
 
-  private void flush() {
-    current.forEach(
-        (tag, histogram) -> {
-          histogram.setTag(tag);
-
-          // The maximum is written in milliseconds, for human readers.
-          writer.outputIntervalHistogram((double) second, second + 1.0, histogram, 1e6);
-        });
-    current.clear();
+  private void flush(SortedMap<Long, Map<String, Histogram>> seconds) {
+    seconds.forEach(
+        (from, histograms) ->
+            histograms.forEach(
+                (tag, histogram) -> {
+                  histogram.setTag(tag);
+                  // The maximum is written in milliseconds, for human readers.
+                  writer.outputIntervalHistogram(from.doubleValue(), from + 1.0, histogram, 1e6);
+                }));
+    seconds.clear();
   }
 
   @Override
   public void close() {
-    flush();
+    flush(open);
     writer.close();
   }
 }

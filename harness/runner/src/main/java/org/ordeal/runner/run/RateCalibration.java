@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import org.ordeal.model.run.RunInfo.WarmUpFigures;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
@@ -63,6 +64,8 @@ public record RateCalibration(RunPlan plan, Fleet fleet, RunClock clock, Progres
               .formatted(brokeOff.getMessage()));
       return plan.ratePerSecond();
     }
+    var warmUp = new WarmUpFigures(seen.nanos() / 1_000_000, Math.round(seen.lastThirdPerSecond()));
+    run.write(run.info().warmed(warmUp));
     OptionalDouble steady = seen.steadyPerSecond();
     long carried = Math.round(steady.orElse(seen.perSecond()));
     double rate =
@@ -77,7 +80,7 @@ public record RateCalibration(RunPlan plan, Fleet fleet, RunClock clock, Progres
           steady.isPresent()
               ? "steady state: the cluster carries %d operations a second on this machine"
                   .formatted(carried)
-              : "no steady state, so speed is not measured: give a longer --warm-up, or use a quieter machine");
+              : "no steady state, so a gate does not use this speed: give a longer --warm-up, or use a quieter machine");
     }
     progress.detail(
         "the warm-up ended at %.0f operations a second; the load is %.0f (--rate sets it)"

@@ -7,14 +7,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.LoadCarried;
+import org.ordeal.history.ClusterEvent.LoadPaused;
+import org.ordeal.history.ClusterEvent.Stage;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
@@ -33,6 +43,7 @@ class LatencyLogTest {
   private final AtomicLong nanos = new AtomicLong();
   private Recorder recorder;
   private RecordedProcess process;
+  private final List<Operation> events = new ArrayList<>();
   private boolean steady;
   private long faultMillis = 4_000;
 
@@ -42,6 +53,7 @@ class LatencyLogTest {
     recorder = Recorder.open(directory.resolve("c0"), 0, 10, nanos::get);
     process = recorder.newProcess();
     send("q0", 1, 2_000, true);
+    event(new LoadCarried());
     send("q0", 200, 10, true);
   }
 
@@ -101,6 +113,65 @@ class LatencyLogTest {
     assertThat(all.getCountBetweenValues(2_900 * MILLI, 3_100 * MILLI)).isEqualTo(2);
   }
 
+  @Test
+  void shouldNotCountOrdealsOwnPauseIntoTheWaitOfAFailedSend() throws IOException {
+    send("q0", 1, 1_000, false);
+    event(new LoadPaused(true));
+    nanos.addAndGet(14_000 * MILLI);
+    event(new LoadPaused(false));
+    send("q0", 1, 10, true);
+
+    var during = LatencySummary.read(write().latency()).phases("send").get("during");
+    assertThat(Objects.requireNonNull(during).getMaxValue() / MILLI).isEqualTo(1_010);
+  }
+
+  @Test
+  void shouldGiveASlowSendToTheFaultThatDelayedIt() throws IOException {
+    RecordedProcess slow = recorder.newProcess();
+    fault(0, Stage.BEGINNING);
+    send("q0", 3, 10, false);
+    slow.invoke("send", "q1", null, "slow");
+    nanos.addAndGet(5_000 * MILLI);
+    fault(0, Stage.HEALED);
+    send("q0", 2, 10, false); // The cluster has not recovered yet.
+    send("q0", 50, 10, true);
+    fault(1, Stage.BEGINNING);
+    send("q0", 7, 100, true);
+    slow.ok("n0", List.of(0, "slow"));
+    LatencySummary log = LatencySummary.read(write().latency());
+
+    assertThat(log.under(0).never()).isEqualTo(5);
+    assertThat(log.under(0).nanos().getTotalCount()).isEqualTo(2);
+    assertThat(log.under(0).at(100)).isEqualTo("6.22 s");
+    assertThat(log.under(1).total()).isEqualTo(7);
+    assertThat(log.under(1).at(100)).isEqualTo("100 ms");
+  }
+
+  @Test
+  void shouldGiveASendToTheInnerOfTwoFaults() throws IOException {
+    fault(0, Stage.BEGINNING);
+    send("q0", 4, 10, true);
+    process.invoke("send", "q0", null, "cut");
+    fault(1, Stage.BEGINNING);
+    process.fail("n0", "cut", "closed");
+    LatencySummary log = LatencySummary.read(write().latency());
+
+    assertThat(List.of(log.under(0).total(), log.under(1).never())).containsExactly(4L, 1L);
+  }
+
+  private void fault(int number, Stage stage) {
+    var traits = FaultTraits.of(FaultTraits.Trait.SILENCES);
+    var fault =
+        new FaultInfo("pause", number, traits, FaultTarget.LEADER, List.of(), Map.of(), null);
+    nanos.addAndGet(1_000);
+    event(new FaultChanged(fault, stage, null));
+    nanos.addAndGet(1_000);
+  }
+
+  private void event(ClusterEvent event) {
+    events.add(event.at(events.size(), nanos.get()));
+  }
+
   private void send(String queue, int count, long millis, boolean ok) {
     for (int i = 0; i < count; i++) {
       String value = process.uniqueValue();
@@ -127,7 +198,7 @@ class LatencyLogTest {
     var _ =
         new HistoryFile(
                 List.of(directory.resolve("c0")),
-                List.of(new LoadCarried().at(0, 2_000 * MILLI)),
+                events,
                 new Phases(faultMillis * MILLI, Long.MAX_VALUE),
                 Long.MAX_VALUE,
                 0,

@@ -1,4 +1,4 @@
-package org.ordeal.reports.summary;
+package org.ordeal.reports.timeline;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,13 +10,14 @@ import org.ordeal.reports.html.Figures;
 /**
  * A distribution of times, as bars and as a curve by percentile.
  *
- * @param never samples that did not end, and so are not in {@code nanos}
+ * @param never samples that are not in {@code nanos}: sends without an acknowledgement, or messages
+ *     that reached no disk
  */
-record TimeChart(Histogram nanos, long never) {
+public record TimeChart(Histogram nanos, long never) {
   /**
    * The upper ends of the bars. One more bar has the longer times, and the last has {@code never}.
    */
-  static final List<Long> EDGES_MILLIS =
+  private static final List<Long> EDGES_MILLIS =
       List.of(0L, 1L, 3L, 10L, 30L, 100L, 300L, 1_000L, 3_000L, 10_000L);
 
   /** Powers of ten on the curve's axis of time, which begins at 0.1 ms. */
@@ -24,6 +25,18 @@ record TimeChart(Histogram nanos, long never) {
 
   /** Nines of the curve's last percentile, 99.99. */
   private static final int NINES = 4;
+
+  public static TimeChart empty() {
+    return new TimeChart(new Histogram(3), 0);
+  }
+
+  /** Returns a new chart with the samples of both. */
+  public TimeChart plus(TimeChart other) {
+    Histogram sum = new Histogram(3);
+    sum.add(nanos);
+    sum.add(other.nanos);
+    return new TimeChart(sum, never + other.never);
+  }
 
   public long total() {
     return nanos.getTotalCount() + never;

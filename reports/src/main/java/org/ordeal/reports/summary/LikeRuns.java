@@ -1,0 +1,248 @@
+package org.ordeal.reports.summary;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.Warmth;
+import org.ordeal.reports.WritesAfterFault;
+import org.ordeal.reports.timeline.ChartSeries;
+import org.ordeal.reports.timeline.LatencySummary;
+import org.ordeal.reports.timeline.TimeChart;
+
+/**
+ * Runs whose times may stand side by side: they have the same cluster, load and warmth, and each
+ * has a twin with the same faults in every flush mode of the group. Immutable.
+ *
+ * @param conditions the load and the warmth, in words
+ * @param variants the flush modes of these runs
+ * @param latencies by fault, {@link #NO_FAULT} first; a series for each variant. Those of simulated
+ *     runs have only an outage
+ * @param exposure from the acknowledgement of a message until one disk had it
+ */
+record LikeRuns(
+    String cluster,
+    String conditions,
+    Warmth warmth,
+    List<String> variants,
+    Map<String, List<ChartSeries>> latencies,
+    List<ChartSeries> exposure) {
+
+  static final String NO_FAULT = "no fault";
+
+  /**
+   * All that changes a latency, beside the flush mode and the faults.
+   *
+   * @param words the part of it that a reader needs
+   * @param rest is only compared
+   */
+  private record LoadConditions(String cluster, String words, Warmth warmth, List<?> rest) {
+
+    /** Returns nothing for a run whose description is gone: it is like no other. */
+    static Optional<LoadConditions> of(SummaryRun run) {
+      if (run.simulated()) {
+        return Optional.of(new LoadConditions(run.title(), "virtual time", Warmth.COLD, List.of()));
+      }
+      RunInfo info;
+      try {
+        info = new RunDirectory(run.directory()).info();
+      } catch (OrdealException unreadable) {
+        return Optional.empty();
+      }
+      LoadSpec load = info.spec().load();
+      LoadShape shape = load.shape();
+      Warmth warmth = Warmth.of(info);
+      String words =
+          "%s, %s operations a second, %s".formatted(load.workload(), load.rate(), warmth.words);
+      List<?> rest =
+          List.of(
+              info.systemDigest(),
+              info.runtime(),
+              shape,
+              load.measuresSpeed(),
+              Optional.ofNullable(load.clients()),
+              Optional.ofNullable(info.setup().disks()));
+      return Optional.of(new LoadConditions(run.title(), words, warmth, rest));
+    }
+  }
+
+  private record MeasuredRun(SummaryRun run, LatencySummary latencies) {
+
+    static MeasuredRun of(SummaryRun run) {
+      return new MeasuredRun(
+          run,
+          run.simulated()
+              ? LatencySummary.none()
+              : LatencySummary.read(new RunDirectory(run.directory()).latency()));
+    }
+  }
+
+  /** Reads the latency logs, and returns the groups: comparisons first, and the warmest first. */
+  static List<LikeRuns> of(List<SummaryRun> runs) {
+    List<String> colours = FlushMode.variants(runs);
+    Map<LoadConditions, List<SummaryRun>> byLoad = new LinkedHashMap<>();
+    for (SummaryRun run : runs) {
+      if (!hasOnlyHolds(run)) {
+        LoadConditions.of(run)
+            .ifPresent(load -> byLoad.computeIfAbsent(load, _ -> new ArrayList<>()).add(run));
+      }
+    }
+    List<LikeRuns> groups = new ArrayList<>();
+    byLoad.forEach(
+        (load, alike) -> twins(alike).forEach(some -> groups.add(sum(load, some, colours))));
+    groups.sort(
+        Comparator.comparing(LikeRuns::cluster)
+            .thenComparingInt(group -> -group.variants.size())
+            .thenComparing(LikeRuns::warmth, Comparator.reverseOrder()));
+    return groups;
+  }
+
+  /** In such a run, Ordeal itself keeps the broker from answering for as long as it chooses. */
+  private static boolean hasOnlyHolds(SummaryRun run) {
+    List<FaultRecord> faults = run.results().faults();
+    return !faults.isEmpty()
+        && faults.stream().allMatch(one -> one.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS));
+  }
+
+  /** Divides runs of one load by the flush modes in which their faults were run. */
+  private static List<List<SummaryRun>> twins(List<SummaryRun> runs) {
+    Map<List<String>, List<SummaryRun>> byModes = new LinkedHashMap<>();
+    runs.stream()
+        .collect(groupingBy(LikeRuns::faults, LinkedHashMap::new, toList()))
+        .values()
+        .forEach(
+            same -> {
+              List<String> modes =
+                  same.stream().map(SummaryRun::flush).distinct().sorted().toList();
+              byModes.computeIfAbsent(modes, _ -> new ArrayList<>()).addAll(same);
+            });
+    return List.copyOf(byModes.values());
+  }
+
+  private static List<String> faults(SummaryRun run) {
+    return run.results().faults().stream().map(LikeRuns::name).distinct().sorted().toList();
+  }
+
+  private static String name(FaultRecord fault) {
+    return fault.fault() + ":" + fault.target();
+  }
+
+  private static LikeRuns sum(LoadConditions load, List<SummaryRun> runs, List<String> colours) {
+    Map<String, List<MeasuredRun>> byMode =
+        runs.stream().map(MeasuredRun::of).collect(groupingBy(one -> one.run.flush()));
+    List<String> variants = colours.stream().filter(byMode::containsKey).toList();
+    Function<Function<List<MeasuredRun>, ChartSeries>, List<ChartSeries>> each =
+        measure ->
+            variants.stream()
+                .map(
+                    mode ->
+                        measure
+                            .apply(byMode.getOrDefault(mode, List.of()))
+                            .as(mode, colours.indexOf(mode)))
+                .toList();
+    Map<String, List<ChartSeries>> latencies = new LinkedHashMap<>();
+    latencies.put(NO_FAULT, each.apply(LikeRuns::beforeFaults));
+    runs.stream()
+        .flatMap(run -> run.results().faults().stream())
+        .filter(fault -> fault.tookEffect() && !fault.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS))
+        .map(LikeRuns::name)
+        .distinct()
+        .forEach(fault -> latencies.put(fault, each.apply(own -> under(fault, own))));
+    latencies
+        .values()
+        .removeIf(
+            all ->
+                all.stream().allMatch(one -> one.chart().total() == 0 && one.outage().isEmpty()));
+    return new LikeRuns(
+        load.cluster, load.words, load.warmth, variants, latencies, each.apply(LikeRuns::exposure));
+  }
+
+  private static ChartSeries beforeFaults(List<MeasuredRun> runs) {
+    return ChartSeries.of(runs.stream().map(one -> one.latencies.beforeFaults()).toList(), "");
+  }
+
+  private static ChartSeries under(String fault, List<MeasuredRun> runs) {
+    List<TimeChart> charts = new ArrayList<>();
+    List<WritesAfterFault> outages = new ArrayList<>();
+    for (MeasuredRun one : runs) {
+      List<WritesAfterFault> all = WritesAfterFault.of(one.run.results());
+      IntStream.range(0, all.size())
+          .filter(i -> all.get(i).fault().tookEffect() && name(all.get(i).fault()).equals(fault))
+          .forEach(
+              i -> {
+                charts.add(one.latencies.under(i));
+                outages.add(all.get(i));
+              });
+    }
+    return ChartSeries.of(charts, WritesAfterFault.worst(outages));
+  }
+
+  private static ChartSeries exposure(List<MeasuredRun> runs) {
+    return ChartSeries.of(
+        runs.stream()
+            .flatMap(one -> one.run.results().exposure().oneCopy().stream())
+            .map(times -> new TimeChart(times.histogram(), times.never()))
+            .toList(),
+        "");
+  }
+
+  /** Returns whether a fault disk has dated messages. */
+  public boolean hasExposure() {
+    return exposure.stream().anyMatch(one -> one.chart().total() > 0);
+  }
+
+  /** Returns whether it has latencies, unlike simulated runs. */
+  public boolean hasLatencies() {
+    return latencies.values().stream()
+        .flatMap(List::stream)
+        .anyMatch(one -> one.chart().total() > 0);
+  }
+
+  /** Returns the medians without a fault in a line; empty unless every variant has one. */
+  Optional<String> medians() {
+    return Optional.ofNullable(latencies.get(NO_FAULT))
+        .filter(all -> all.stream().allMatch(one -> one.chart().nanos().getTotalCount() > 1))
+        .map(
+            all ->
+                all.stream()
+                    .map(one -> one.chart().at(50) + " with " + one.label())
+                    .collect(joining(", ", "median ", " (%s)".formatted(warmth.words))));
+  }
+
+  /** Returns a row for each fault and a column for each variant, with their headings. */
+  public List<List<String>> table() {
+    List<List<String>> table = new ArrayList<>();
+    table.add(SummaryWriter.headed(hasLatencies() ? "median / p99 / maximum" : "fault", variants));
+    latencies.forEach(
+        (fault, all) ->
+            table.add(SummaryWriter.headed(fault, all.stream().map(LikeRuns::cell).toList())));
+    return table;
+  }
+
+  private static String cell(ChartSeries series) {
+    TimeChart chart = series.chart();
+    List<String> parts = new ArrayList<>();
+    if (chart.total() > 0) {
+      parts.add(String.join(" / ", chart.at(50), chart.at(99), chart.at(100)));
+    }
+    if (!series.outage().isEmpty()) {
+      parts.add("outage: " + series.outage());
+    }
+    return parts.isEmpty() ? "not measured" : String.join("; ", parts);
+  }
+}
