@@ -160,7 +160,8 @@ class SystemsTest {
               Topology.DLEDGER, Flush.SYNC, 1, nodes, 1, 0, 0, Map.of(), Map.of(), false);
       assertThat(reference.ports(spec, spec.members(NodeKind.BROKER).getFirst()))
           .extracting(Port::name)
-          .containsExactly(nodes == 1 ? new String[] {"listen"} : new String[] {"listen", "raft"});
+          .containsExactly(
+              nodes == 1 ? new String[] {"listen", "vip"} : new String[] {"listen", "vip", "raft"});
     }
   }
 
