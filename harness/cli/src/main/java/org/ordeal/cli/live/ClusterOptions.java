@@ -9,7 +9,7 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.ClusterSpec.JvmProfile;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.ClusterSecurity;
-import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.cluster.runtime.MountTrial;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.GivenProperties;
@@ -49,7 +49,7 @@ final class ClusterOptions {
 
   /** Returns whether the brokers get fault disks. */
   boolean faultDisks() {
-    return !plain && FuseSupport.probe().available();
+    return !plain && MountTrial.fuse().available();
   }
 
   /** Returns the cluster that these options describe. */

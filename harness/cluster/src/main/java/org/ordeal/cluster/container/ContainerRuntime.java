@@ -161,9 +161,13 @@ public final class ContainerRuntime implements ClusterRuntime {
     command.addAll(
         program.javaArguments(ContainerAddresses.MOUNT, Images.classPath(program.classPath())));
     container.withCommand(command.toArray(String[]::new));
-    container.withCreateContainerCmdModifier(create -> create.withHostName(member.name()));
-    Engine.place(
-        container, networks.id(member), networks.addresses().bindAddress(member), directory);
+    Engine.bind(container, directory);
+    container.withNetworkMode(networks.id(member));
+    container.withCreateContainerCmdModifier(
+        create ->
+            create
+                .withHostName(member.name())
+                .withIpv4Address(networks.addresses().bindAddress(member)));
     return new ContainerNode(
         member, directory, launch.ports(member, networks.addresses()), container, engine, clock);
   }

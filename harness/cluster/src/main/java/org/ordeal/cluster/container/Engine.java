@@ -9,6 +9,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Network;
 import com.github.dockerjava.api.model.Volume;
@@ -124,25 +125,33 @@ record Engine(DockerClient client, String owner) {
   }
 
   /**
-   * Puts a container on one network, and gives it a directory at {@link ContainerAddresses#MOUNT}.
-   * The directory's owner runs it, so that what the container writes is the harness's.
+   * Gives a container a directory at {@link ContainerAddresses#MOUNT}. The directory's owner runs
+   * it, so that what the container writes is the harness's.
    */
-  static void place(GenericContainer<?> container, String network, String address, Path directory)
-      throws IOException {
+  static void bind(GenericContainer<?> container, Path directory) throws IOException {
     String user =
         Files.getAttribute(directory, "unix:uid") + ":" + Files.getAttribute(directory, "unix:gid");
     Bind bind = new Bind(directory.toString(), new Volume(ContainerAddresses.MOUNT.toString()));
     container.withCreateContainerCmdModifier(
         create ->
             create
-                .withIpv4Address(address)
                 .withUser(user)
                 .withHostConfig(
                     Objects.requireNonNullElseGet(create.getHostConfig(), HostConfig::newHostConfig)
-                        .withNetworkMode(network)
                         // SELinux refuses a bind without a label, and a FUSE mount takes none.
                         .withSecurityOpts(List.of("label=disable"))
                         .withBinds(bind)));
+  }
+
+  /** Connects a container that exists to a further network. */
+  void attach(String containerId, String networkId, String address) {
+    ContainerNetwork.Ipam fixed = new ContainerNetwork.Ipam().withIpv4Address(address);
+    client
+        .connectToNetworkCmd()
+        .withNetworkId(networkId)
+        .withContainerId(containerId)
+        .withContainerNetwork(new ContainerNetwork().withIpamConfig(fixed))
+        .exec();
   }
 
   /** Returns the IPv4 ranges of all networks of the engine. */

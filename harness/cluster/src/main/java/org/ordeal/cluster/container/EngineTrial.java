@@ -24,16 +24,19 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * Does once what a cluster asks of an engine: loads an image, starts it on an internal network,
- * dials it, and reads a file through its bind mount. Only the image stays, which runs need too.
+ * Does once what a cluster asks of an engine: loads an image, starts it, connects it to an internal
+ * network, dials it, and reads a file through its bind mount. Only the image stays, which runs need
+ * too.
  */
 final class EngineTrial {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final int DIAL_TIMEOUT_MILLIS = 10_000;
   private static final String FILE = "token";
+  private static final int HOST = 2;
 
   private final Engine engine;
   private final Teardown teardown = new Teardown();
+  private final Teardown networks = new Teardown();
   private final String token = UUID.randomUUID().toString();
   private final String name = "ordeal-trial-" + token;
 
@@ -70,20 +73,18 @@ final class EngineTrial {
     Path directory = Machine.scratchInWorkspace();
     teardown.add(() -> FileTree.discard(directory));
     Files.writeString(directory.resolve(FILE), token);
-    Subnet subnet = createNetwork();
-    String address = subnet.host(2);
 
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
     engine.describe(container, image, "trial", name);
-    Engine.place(container, name, address, directory);
+    Engine.bind(container, directory);
     container.withCommand(
         "-Xmx32m",
         "-XX:+UseSerialGC",
         "-cp",
         Images.classPath(classPath),
         TrialServer.class.getName(),
-        address,
         ContainerAddresses.MOUNT.resolve(FILE).toString());
+    teardown.add(networks::run); // after the container has left them
     teardown.add(() -> engine.removeContainer(container.getContainerId()));
     container.start();
     Polling.until(START_TIMEOUT, () -> listens(container) || !container.isRunning());
@@ -92,7 +93,7 @@ final class EngineTrial {
           "Java did not start in a container, and printed '%s'. Old engines forbid system calls of a new C library: update the engine."
               .formatted(container.getLogs().strip()));
     }
-    if (!token.equals(read(subnet, address))) {
+    if (!token.equals(read(attach(container)))) {
       throw new EnvironmentException(
           "A container cannot read %s through a bind mount (%s). If Ordeal runs in a container, mount its working directory at the same path as on the engine's machine."
               .formatted(directory, container.getLogs().replace(TrialServer.READY, "").strip()));
@@ -103,20 +104,22 @@ final class EngineTrial {
     return container.getLogs().contains(TrialServer.READY);
   }
 
-  private Subnet createNetwork() {
+  private Subnet attach(GenericContainer<?> container) {
     AddressPool pool = AddressPool.ofEnvironment();
     for (Subnet block : pool.freeBlocks(engine)) {
       Subnet subnet = block.part(ContainerAddresses.NETWORK_PREFIX, 0);
       Optional<String> id = engine.createNetwork(name, subnet.toString());
       if (id.isPresent()) {
-        teardown.add(() -> engine.removeNetwork(id.get()));
+        networks.add(() -> engine.removeNetwork(id.get()));
+        engine.attach(container.getContainerId(), id.get(), subnet.host(HOST));
         return subnet;
       }
     }
     throw pool.exhausted();
   }
 
-  private static String read(Subnet subnet, String address) {
+  private static String read(Subnet subnet) {
+    String address = subnet.host(HOST);
     // Without an interface on that network, the address would be somebody else's.
     if (AddressPool.localAddresses().stream().noneMatch(subnet::overlaps)) {
       throw new EnvironmentException(

@@ -1,6 +1,5 @@
 package org.ordeal.cluster.container;
 
-import com.github.dockerjava.api.model.ContainerNetwork;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,24 +54,14 @@ final class ToxiproxyGateway implements ProxyServer {
     ContainerNetworks added = ContainerNetworks.open(engine, spec, name, networks);
     ContainerAddresses addresses = added.addresses();
     for (PlannedNode node : spec.members()) {
-      connect(container.getContainerId(), added.id(node), addresses.toxiproxy(node));
+      engine.attach(container.getContainerId(), added.id(node), addresses.toxiproxy(node));
       if (!generations.isEmpty()) { // A node is created on its first network.
-        connect(ContainerNetworks.name(run, node), added.id(node), addresses.bindAddress(node));
+        engine.attach(
+            ContainerNetworks.name(run, node), added.id(node), addresses.bindAddress(node));
       }
     }
     generations.add(addresses);
     return added;
-  }
-
-  private void connect(String containerId, String networkId, String address) {
-    ContainerNetwork.Ipam fixed = new ContainerNetwork.Ipam().withIpv4Address(address);
-    engine
-        .client()
-        .connectToNetworkCmd()
-        .withNetworkId(networkId)
-        .withContainerId(containerId)
-        .withContainerNetwork(new ContainerNetwork().withIpamConfig(fixed))
-        .exec();
   }
 
   private boolean answers() {

@@ -1,7 +1,6 @@
 package org.ordeal.cluster.container;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -17,14 +16,17 @@ public final class TrialServer {
 
   private TrialServer() {}
 
-  /** Takes the address to listen on, and the file. Sends nothing if the file cannot be read. */
+  /**
+   * Takes the file. Listens on all addresses of its container, which publishes no port. Sends
+   * nothing if the file cannot be read.
+   */
   public static void main(String[] args) throws IOException {
-    try (ServerSocket server = new ServerSocket(PORT, 1, InetAddress.ofLiteral(args[0]))) {
+    try (ServerSocket server = new ServerSocket(PORT)) {
       server.setSoTimeout(LIFETIME_MILLIS);
       System.out.println(READY);
       try (Socket client = server.accept()) {
         try {
-          Files.copy(Path.of(args[1]), client.getOutputStream());
+          Files.copy(Path.of(args[0]), client.getOutputStream());
         } catch (IOException unreadable) {
           System.out.println(unreadable);
         }
