@@ -9,8 +9,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Schedule;
@@ -134,6 +137,14 @@ public final class RunOptions {
       description = "Keep Apache's defaults in brokers, proxies and clients.")
   boolean defaults;
 
+  @Option(
+      names = "--allow-untested",
+      paramLabel = "GUARANTEE",
+      split = ",",
+      description =
+          "Pass although a guarantee was not tested, such as synced: a stated SYNC_FLUSH without fault disks.")
+  List<String> allowUntested = List.of();
+
   @Mixin public StoreOption store;
 
   /**
@@ -143,6 +154,17 @@ public final class RunOptions {
    * @throws UsageException where a file is missing or corrupt, or options exclude each other
    */
   public RunSpec request(@Nullable String workload) {
+    RunSpec run = stated(workload);
+    if (!like.files.isEmpty() || tested.properties().containsKey("flushDiskType")) {
+      run = run.withStatedFlush();
+    }
+    Set<GuaranteeKind> mustTest = new TreeSet<>(run.mustTest());
+    allowUntested.forEach(
+        name -> mustTest.remove(UsageException.parse("guarantee", GuaranteeKind.class, name)));
+    return run.withMustTest(mustTest);
+  }
+
+  private RunSpec stated(@Nullable String workload) {
     ParseResult given = spec.commandLine().getParseResult();
     ObjectNode changes = JsonNodeFactory.instance.objectNode();
     FIELDS.forEach((option, field) -> set(changes, field, given.matchedOptionValue(option, null)));
