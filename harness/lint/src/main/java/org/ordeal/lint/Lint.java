@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ordeal.lint.deployment.BrokerPods;
@@ -80,6 +81,23 @@ public final class Lint {
    */
   public List<LintReport> check(List<Path> paths) {
     return Clusters.read(paths, release).stream().map(this::report).toList();
+  }
+
+  /**
+   * Returns the properties of one broker's file, as the release reads them.
+   *
+   * @throws UsageException if the file is unreadable, or is no broker's
+   */
+  public Map<String, String> brokerProperties(Path file) {
+    List<PropertyLines> brokers =
+        Clusters.read(List.of(file), release).stream()
+            .flatMap(cluster -> cluster.files().stream())
+            .filter(one -> one.kind() == KnownKeys.ServerKind.BROKER)
+            .toList();
+    if (brokers.size() != 1) {
+      throw new UsageException("%s is not the property file of one broker.".formatted(file));
+    }
+    return release.withoutUnknownKeys(brokers.getFirst()).properties();
   }
 
   private LintReport report(ClusterFiles cluster) {

@@ -22,6 +22,7 @@ abstract class ComposeFolder {
       """
       x-common: &common
         image: apache/rocketmq:5.3.2
+      volumes: {store: {external: true}}
       services:
         ns:
           <<: *common

@@ -40,6 +40,7 @@ class LintServicesTest {
       spec:
         template:
           spec:
+            securityContext: {fsGroup: 3000}
             containers:
             - name: b
               image: apache/rocketmq:5.3.2

@@ -235,14 +235,14 @@ class LintTest {
             .replace("30911", "30921")
             .replace("node00", "node01")
             .replace("SelfId=n0", "SelfId=n1");
-    String shared = "storePathCommitLog=/data/node00/commitlog\n";
+    String shared = "storePathDLedgerCommitLog=/data/node00/dledger-n0/data\n";
 
     assertThat(lint(SOUND + shared, other + shared))
         .extracting(LintIssue::key)
-        .containsExactly("storePathCommitLog");
+        .containsExactly("storePathDLedgerCommitLog");
     assertThat(lint(SOUND, other + shared))
         .extracting(LintIssue::key)
-        .containsExactly("storePathCommitLog");
+        .containsExactly("storePathDLedgerCommitLog");
     assertThat(lint(other + shared, SOUND))
         .extracting(LintIssue::key)
         .containsExactly("storePathRootDir");

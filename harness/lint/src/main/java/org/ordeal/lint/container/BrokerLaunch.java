@@ -112,6 +112,23 @@ public record BrokerLaunch(
     return new BrokerLaunch(start, image, file, nameServers, home, problem, true);
   }
 
+  /**
+   * Returns this launch with the only mounted file that fits a relative path behind {@code -c},
+   * where the working directory is not known.
+   */
+  public BrokerLaunch among(Container container, List<FileMount> mounts) {
+    String options = " " + String.join(" ", unwrapped(container.command().toList()));
+    String relative = FileMount.normalize(last(FILE, options));
+    if (start != Start.DIRECT || !file.isEmpty() || PropertyValues.isPlaceholder(relative)) {
+      return this;
+    }
+    List<String> fitting =
+        mounts.stream().flatMap(mount -> mount.filesEndingWith(relative)).distinct().toList();
+    return fitting.size() == 1
+        ? new BrokerLaunch(start, image, fitting.getFirst(), nameServers, home, problem, true)
+        : this;
+  }
+
   /** Returns this launch for a file that the broker does not read. */
   public BrokerLaunch ofOtherFile() {
     return new BrokerLaunch(Start.OTHER_FILE, image, file, nameServers, home, problem, false);

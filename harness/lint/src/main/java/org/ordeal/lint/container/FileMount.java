@@ -1,7 +1,10 @@
 package org.ordeal.lint.container;
 
 import com.google.common.io.Files;
+import java.io.File;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A file or directory that appears in a container. Immutable.
@@ -32,6 +35,15 @@ public record FileMount(String source, String target) {
   /** Returns an absolute path of a container without {@code .}, {@code ..} and extra slashes. */
   public static String normalize(String path) {
     return Files.simplifyPath("/" + path);
+  }
+
+  /** Returns the container's paths of the files on disk that it brings, and that have an ending. */
+  Stream<String> filesEndingWith(String ending) {
+    return IntStream.rangeClosed(0, ending.length())
+        .filter(at -> at == ending.length() || ending.charAt(at) == '/')
+        .filter(at -> source.startsWith("/") && target.endsWith(ending.substring(0, at)))
+        .filter(at -> new File(source + ending.substring(at)).isFile())
+        .mapToObj(at -> target + ending.substring(at));
   }
 
   /** Finds the source of a path in the container; it is empty where the files are not known. */

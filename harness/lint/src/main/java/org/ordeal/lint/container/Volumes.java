@@ -17,13 +17,22 @@ public record Volumes(List<VolumeMount> mounts) {
 
   private static final String NO_STORE = "/(etc|usr/share|tmp|dev|var/run)(/.*)?|.*/logs?(/.*)?";
 
+  /** The right of a container's user to write into a volume. */
+  public enum VolumeAccess {
+    /** The platform or another container makes it writable, or nothing is known. */
+    GRANTED,
+    /** It belongs to root, unless somebody has changed that by hand. */
+    OF_ROOT,
+    READ_ONLY
+  }
+
   /**
    * A mounted volume.
    *
    * @param source the directory or volume of the machine; empty where others cannot have the same
    * @param persistent whether it outlives the pod
    */
-  public record VolumeMount(String source, String path, boolean persistent) {
+  public record VolumeMount(String source, String path, boolean persistent, VolumeAccess access) {
     boolean contains(String directory) {
       return FileMount.isWithin(FileMount.normalize(directory), path);
     }

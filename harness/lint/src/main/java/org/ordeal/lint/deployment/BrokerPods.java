@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.BrokerLaunch.Start;
+import org.ordeal.lint.container.ContainerLimits;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.StorePaths;
 
 /**
  * The brokers of one StatefulSet, Deployment, Compose service or the like. Immutable.
@@ -50,7 +51,7 @@ public record BrokerPods(
    * @param manifest name of the file
    * @param name their name in it
    */
-  record Declaration(Platform platform, String manifest, String name) {}
+  record Declaration(Platform platform, String manifest, String name, ContainerLimits limits) {}
 
   public BrokerPods {
     variables = Map.copyOf(variables);
@@ -62,6 +63,10 @@ public record BrokerPods(
 
   public String manifest() {
     return declaration.manifest;
+  }
+
+  public ContainerLimits limits() {
+    return declaration.limits;
   }
 
   public String name() {
@@ -130,32 +135,14 @@ public record BrokerPods(
 
   /** Returns the directory of the commit log, preferably one that is lost; empty if not known. */
   public String log(PropertyLines file) {
-    PropertyLines read = read(file);
-    String store = launch.home().isEmpty() ? "" : launch.home() + "/store";
-    String root = read.value("storePathRootDir", store).strip();
-    String usual =
-        read.isTrue("enableDLegerCommitLog")
-            ? root + "/dledger"
-            : (Release.keepsLogAtHome(launch.image().version()) ? store : root) + "/commitlog";
+    // A home that is not known is a relative path, as is any other place that is not known.
+    String home = launch.home().isEmpty() ? "~" : launch.home();
     List<String> logs =
-        Stream.of(read.value(logKey(read), usual).split(",", -1))
-            .map(String::strip)
-            .map(
-                log ->
-                    log.matches("/.+")
-                            && !log.matches("/(commitlog|dledger)")
-                            && !PropertyValues.isPlaceholder(log)
-                        ? log
-                        : "")
+        StorePaths.of(read(file).properties(), launch.image().version(), home).log().stream()
+            .map(log -> log.replaceFirst("/dledger-[^/]*/data$", "/dledger"))
+            .map(log -> log.matches("/.+") && !PropertyValues.isPlaceholder(log) ? log : "")
             .toList();
     return logs.stream().filter(volumes::loseLog).findFirst().orElse(logs.getFirst());
-  }
-
-  /** Returns the key that moves the commit log of a broker. */
-  public static String logKey(PropertyLines file) {
-    return file.isTrue("enableDLegerCommitLog")
-        ? "storePathDLedgerCommitLog"
-        : "storePathCommitLog";
   }
 
   /** Returns whether several pods read a file, and nothing names their groups. */

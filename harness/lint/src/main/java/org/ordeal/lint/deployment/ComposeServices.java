@@ -21,11 +21,13 @@ import org.ordeal.lint.container.CommandArgs;
 import org.ordeal.lint.container.ComposeHosts;
 import org.ordeal.lint.container.ComposeHosts.ComposeService;
 import org.ordeal.lint.container.Container;
+import org.ordeal.lint.container.ContainerLimits;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.ImageName;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
+import org.ordeal.lint.container.Volumes.VolumeAccess;
 import org.ordeal.lint.container.Volumes.VolumeMount;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
@@ -37,7 +39,7 @@ record ComposeServices(Manifest manifest, YamlValue document) {
   private static final Pattern PORT = Pattern.compile("(?:(?:.*:)?(\\d{1,5}):)?(\\d{1,5})(/\\w+)?");
 
   /** {@code [SOURCE:]TARGET[:OPTIONS]}; a source may have colons, in a variable or a drive. */
-  private static final Pattern VOLUME = Pattern.compile("(?:(.*):)?(/[^:]*)(?::[\\w,]+)?");
+  private static final Pattern VOLUME = Pattern.compile("(?:(.*):)?(/[^:]*)(:[\\w,]+)?");
 
   private static final String CONFIGURATION = ".*(\\.(conf|properties|json|xml|ya?ml|sh)|/conf/?)";
 
@@ -93,15 +95,20 @@ record ComposeServices(Manifest manifest, YamlValue document) {
    *
    * @param source as it is written; empty for an anonymous volume
    */
-  private record ComposeVolume(String source, String target, boolean persistent) {
+  private record ComposeVolume(String source, String target, boolean persistent, boolean readOnly) {
     static ComposeVolume of(YamlValue volume) {
       Matcher parts = VOLUME.matcher(volume.text().replaceAll("\\$\\{(\\w+)[^}]*}", "\\${$1}"));
       return parts.matches()
-          ? new ComposeVolume(Objects.requireNonNullElse(parts.group(1), ""), parts.group(2), true)
+          ? new ComposeVolume(
+              Objects.requireNonNullElse(parts.group(1), ""),
+              parts.group(2),
+              true,
+              Objects.requireNonNullElse(parts.group(3), "").matches(".*\\bro\\b.*"))
           : new ComposeVolume(
               volume.at("source").text(),
               volume.at("target").text(),
-              !volume.at("type").text().equals("tmpfs"));
+              !volume.at("type").text().equals("tmpfs"),
+              volume.at("read_only").text().equals("true"));
     }
   }
 
@@ -126,10 +133,43 @@ record ComposeServices(Manifest manifest, YamlValue document) {
                     .map(
                         volume ->
                             new VolumeMount(
-                                shared(volume.source), volume.target, volume.persistent)),
+                                shared(volume.source),
+                                volume.target,
+                                volume.persistent,
+                                access(volume))),
                 service.at("tmpfs").texts().stream()
-                    .map(tmpfs -> new VolumeMount("", tmpfs.replaceFirst(":.*", ""), false)))
+                    .map(
+                        tmpfs ->
+                            new VolumeMount(
+                                "", tmpfs.replaceFirst(":.*", ""), false, VolumeAccess.GRANTED)))
             .toList());
+  }
+
+  /** Another service may prepare a volume, and an external volume exists already. */
+  private VolumeAccess access(ComposeVolume volume) {
+    boolean prepared =
+        document.at("volumes", volume.source, "external").isPresent()
+            || services().values().stream()
+                .filter(
+                    other ->
+                        volumes(other)
+                            .anyMatch(
+                                one ->
+                                    !volume.source.isEmpty()
+                                        && FileMount.isWithin(
+                                            shared(volume.source), shared(one.source))))
+                .flatMap(other -> container(other).command())
+                .anyMatch(word -> word.contains("chown") || word.contains("chmod"));
+    return volume.readOnly
+        ? VolumeAccess.READ_ONLY
+        : prepared || !volume.persistent ? VolumeAccess.GRANTED : VolumeAccess.OF_ROOT;
+  }
+
+  private static ContainerLimits limits(YamlValue service, Container container) {
+    YamlValue deployed = service.at("deploy", "resources", "limits", "memory");
+    String memory = (deployed.isPresent() ? deployed : service.at("mem_limit")).text();
+    return ContainerLimits.of(
+        container, container.environment(), ContainerLimits.binarySize(memory));
   }
 
   /** Returns the canonical form of a source, by which two services can be compared. */
@@ -144,12 +184,15 @@ record ComposeServices(Manifest manifest, YamlValue document) {
     List<FileMount> mounts = mounts(service);
     BrokerPods pods =
         new BrokerPods(
-            new BrokerPods.Declaration(BrokerPods.Platform.COMPOSE, manifest.name(), name),
+            new BrokerPods.Declaration(
+                BrokerPods.Platform.COMPOSE, manifest.name(), name, limits(service, container)),
             OptionalInt.of(1),
             container.mayRunAny(mounts.stream().map(FileMount::target))
                 ? BrokerLaunch.byScript(container.image())
                 : BrokerLaunch.of(
-                    container, BrokerPods.hasSettings(variables) || container.hasMoreVariables()),
+                        container,
+                        BrokerPods.hasSettings(variables) || container.hasMoreVariables())
+                    .among(container, mounts),
             variables,
             data(service),
             hosts(name, service));

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.Container;
+import org.ordeal.lint.container.ContainerLimits;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.ImageName;
@@ -20,6 +21,7 @@ import org.ordeal.lint.container.KubernetesHosts.KubeService;
 import org.ordeal.lint.container.KubernetesHosts.PodSet;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
+import org.ordeal.lint.container.Volumes.VolumeAccess;
 import org.ordeal.lint.container.Volumes.VolumeMount;
 import org.ordeal.lint.deployment.BrokerPods.Declaration;
 import org.ordeal.lint.deployment.BrokerPods.Platform;
@@ -117,11 +119,14 @@ final class KubernetesObjects {
     BrokerPods pods =
         new BrokerPods(
             new Declaration(
-                Platform.KUBERNETES, manifest.name(), object.at("metadata", "name").text()),
+                Platform.KUBERNETES,
+                manifest.name(),
+                object.at("metadata", "name").text(),
+                limits(broker, pod)),
             OptionalInt.of(replicas),
             launch,
             variables,
-            volumes(broker, pod.at("volumes")),
+            volumes(broker, pod),
             pod.at("hostAliases").isPresent() || pod.at("dnsConfig").isPresent()
                 ? Hosts.UNKNOWN
                 : new KubernetesHosts(List.of(), List.of(), namespace(object), sharesLoopback));
@@ -137,11 +142,14 @@ final class KubernetesObjects {
   private void operatorResource(String set, YamlValue spec) {
     manifest.mention(Stream.of("brokerName", "brokerId", "namesrvAddr", "controllerAddr"));
     boolean persistent = !spec.at("storageMode").text().equalsIgnoreCase("EmptyDir");
-    Volumes store = new Volumes(List.of(new VolumeMount("", "/", persistent)));
+    Volumes store =
+        new Volumes(List.of(new VolumeMount("", "/", persistent, VolumeAccess.GRANTED)));
     for (int group = 0; group < spec.at("size").count(1); group++) {
       for (int id = 0; id <= spec.at("replicaPerGroup").count(0); id++) {
         Map<String, String> variables = manifest.settingsIn(environment(spec));
+        // The start script of the operator's image replaces these two lines of the file.
         variables.put("brokerName", set + "-" + group);
+        variables.put("brokerId", String.valueOf(id));
         if (spec.at("clusterMode").text().equals("CONTROLLER")) {
           variables.put("enableControllerMode", "true");
         } else if (id > 0) {
@@ -149,7 +157,8 @@ final class KubernetesObjects {
         }
         BrokerPods pod =
             new BrokerPods(
-                new Declaration(Platform.KUBERNETES, manifest.name(), set),
+                new Declaration(
+                    Platform.KUBERNETES, manifest.name(), set, limits(spec, YamlValue.ABSENT)),
                 OptionalInt.of(1),
                 BrokerLaunch.byScript(new ImageName(spec.at("brokerImage").text())),
                 variables,
@@ -158,6 +167,20 @@ final class KubernetesObjects {
         manifest.readers.add(reader(pod, spec, spec.at("volumes")));
       }
     }
+  }
+
+  /** A variable may take its value from a ConfigMap that stands earlier in the manifest. */
+  private ContainerLimits limits(YamlValue container, YamlValue pod) {
+    Map<String, String> variables = environment(container);
+    for (YamlValue variable : container.at("env").items()) {
+      YamlValue from = variable.at("valueFrom", "configMapKeyRef");
+      String source = FileMount.inMap(from.at("name").text()) + "/" + from.at("key").text();
+      manifest.embedded.stream()
+          .filter(entry -> entry.source().equals(source))
+          .forEach(entry -> variables.put(variable.at("name").text(), entry.text()));
+    }
+    long memory = ContainerLimits.quantity(container.at("resources", "limits", "memory").text());
+    return ContainerLimits.of(container(container, pod), variables, memory);
   }
 
   private static Container container(YamlValue container, YamlValue pod) {
@@ -240,7 +263,10 @@ final class KubernetesObjects {
   }
 
   /** A mount without a volume of its name is one of the {@code volumeClaimTemplates}. */
-  private static Volumes volumes(YamlValue container, YamlValue volumes) {
+  private static Volumes volumes(YamlValue container, YamlValue pod) {
+    YamlValue volumes = pod.at("volumes");
+    boolean prepared = !pod.at("initContainers").items().isEmpty();
+    boolean shared = pod.at("securityContext", "fsGroup").isPresent();
     Map<String, Set<String>> kinds = new HashMap<>();
     volumes.items().forEach(one -> kinds.put(one.at("name").text(), one.fields().keySet()));
     List<VolumeMount> mounts = new ArrayList<>();
@@ -250,7 +276,13 @@ final class KubernetesObjects {
         // A volume with nothing but a name is an emptyDir too.
         boolean temporary =
             kind.contains("emptyDir") || kind.contains("ephemeral") || kind.size() == 1;
-        mounts.add(new VolumeMount("", mount.at("mountPath").text(), !temporary));
+        // fsGroup changes the owner of all but a hostPath.
+        boolean granted = temporary || prepared || (shared && !kind.contains("hostPath"));
+        VolumeAccess access =
+            mount.at("readOnly").text().equals("true")
+                ? VolumeAccess.READ_ONLY
+                : granted ? VolumeAccess.GRANTED : VolumeAccess.OF_ROOT;
+        mounts.add(new VolumeMount("", mount.at("mountPath").text(), !temporary, access));
       }
     }
     return new Volumes(mounts);

@@ -215,7 +215,7 @@ public record PropertyLines(
    * mode with a blank behind it does not count, and {@code true} with one is false. Other text has
    * no blanks here.
    */
-  Map<String, String> properties() {
+  public Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
     for (Property entry : entries) {
       String meant = OddCharacters.removeFrom(entry.value());

@@ -33,11 +33,6 @@ public record Release(KnownKeys keys, String version) {
     return Configuration.of(topology, properties);
   }
 
-  /** Returns whether the commit log stays in {@code ~/store} whatever storePathRootDir says. */
-  public static boolean keepsLogAtHome(String version) {
-    return version.matches("4\\.([0-8](\\..*)?|9\\.[0-3])");
-  }
-
   /** Returns a file without the blanks that this release removes. */
   PropertyLines trimmed(PropertyLines file) {
     return with(file, file.entries().stream().map(entry -> trimmed(file, entry)).toList());

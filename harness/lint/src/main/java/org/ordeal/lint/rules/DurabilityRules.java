@@ -1,8 +1,10 @@
 package org.ordeal.lint.rules;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.history.settings.HarnessSetting;
+import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.OddCharacters;
 import org.ordeal.lint.deployment.PropertyLines;
@@ -11,6 +13,7 @@ import org.ordeal.lint.deployment.Release;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
+import org.ordeal.model.configuration.StorePaths;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.verdict.findings.KnownDefects;
@@ -38,6 +41,7 @@ record DurabilityRules(Release release) implements Rule {
         memoryPool(file, configuration, report);
         timers(file, configuration, report);
         commitLog(file, report);
+        ledgerLog(file, report);
         UntestedFeature.notes(configuration.properties())
             .forEach((key, note) -> report.note(file.at(key), "is on.", note));
       }
@@ -213,6 +217,29 @@ record DurabilityRules(Release release) implements Rule {
     }
   }
 
+  /** Finds a disk that is meant for the log, and that DLedger does not use; see rocketmq#2277. */
+  private void ledgerLog(PropertyLines file, Reporter report) {
+    Map<String, String> properties = file.properties();
+    String meant = file.text("storePathCommitLog");
+    StorePaths paths = StorePaths.of(properties, release.version(), "~");
+    if (StorePaths.isDledger(properties)
+        && !meant.isEmpty()
+        && !properties.containsKey(StorePaths.logKey(properties))
+        && !PropertyValues.isPlaceholder(meant + paths.root())
+        && !FileMount.isWithin(FileMount.normalize(meant), FileMount.normalize(paths.root()))) {
+      boolean movable =
+          release.version().isEmpty()
+              || release
+                  .keys()
+                  .has(release.version(), ServerKind.BROKER, StorePaths.logKey(properties));
+      report.warning(
+          file.at("storePathCommitLog"),
+          "has no effect in DLedger mode: the log goes to %s.".formatted(paths.log().getFirst()),
+          "Put storePathRootDir on that disk%s."
+              .formatted(movable ? ", or set storePathDLedgerCommitLog" : ""));
+    }
+  }
+
   /** Finds a commit log that an old release does not move with the rest of the store. */
   private void commitLog(PropertyLines file, Reporter report) {
     String root = file.text("storePathRootDir");
@@ -227,7 +254,7 @@ record DurabilityRules(Release release) implements Rule {
             .filter(pods -> !root.equals(pods.launch().home() + "/store"))
             .map(pods -> pods.launch().image().version());
     Stream.concat(Stream.of(release.version()), images)
-        .filter(Release::keepsLogAtHome)
+        .filter(StorePaths::keepsLogAtHome)
         .findFirst()
         .map(
             "does not move the commit log in RocketMQ %s: it stays in ~/store/commitlog."

@@ -6,6 +6,7 @@ import org.ordeal.lint.container.BrokerLaunch.Start;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.LintIssue.Severity;
+import org.ordeal.model.configuration.StorePaths;
 
 /** Containers that undo or change what a broker's file says. */
 final class PodRules implements Rule {
@@ -35,15 +36,13 @@ final class PodRules implements Rule {
       }
       return;
     }
+    String logKey = StorePaths.logKey(file.properties());
     Optional<String> meant = pods.volumes().meantForStore().filter(_ -> !pods.log(file).isEmpty());
     // A Compose file without any volume is often a developer's, and meant to start empty.
     boolean intended = pods.inCompose() && meant.isEmpty();
     report.add(
         intended ? Severity.NOTE : Severity.WARNING,
-        file.at(
-            file.get(BrokerPods.logKey(file)) == null
-                ? "storePathRootDir"
-                : BrokerPods.logKey(file)),
+        file.at(file.get(logKey) == null ? "storePathRootDir" : logKey),
         "is on no persistent volume in %s: a broker's messages are deleted with its container."
             .formatted(pods.name()),
         meant

@@ -24,7 +24,9 @@ public interface Rule {
         heeded(release, new DurabilityRules(release)),
         heeded(release, new GroupRules()),
         heeded(release, new AccessRules(release)),
+        heeded(release, new RetentionRules(release.version())),
         new PodRules(),
+        new ResourceRules(),
         new HostRules(),
         heeded(release, new ClusterRules()),
         new SharedMachineRules());

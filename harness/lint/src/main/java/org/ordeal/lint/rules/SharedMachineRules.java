@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
+import org.ordeal.model.configuration.StorePaths;
 
 /**
  * Ports and directories that two processes of one machine both want. Files that do not name the
@@ -170,10 +170,10 @@ final class SharedMachineRules implements Rule {
     Set<String> shared = new TreeSet<>(commitLogs(file));
     shared.retainAll(commitLogs(other.file()));
     if (!shared.isEmpty()) {
+      String logKey = StorePaths.logKey(file.properties());
       report.add(
           severity,
-          file.at(
-              file.get("storePathCommitLog") == null ? "storePathRootDir" : "storePathCommitLog"),
+          file.at(file.get(logKey) == null ? "storePathRootDir" : logKey),
           "makes %s the commit log, which is that of %s on the same machine too: the two brokers write into each other's messages%s."
               .formatted(String.join(", ", shared), other.file().name(), unless),
           "Give each broker a directory of its own.");
@@ -203,8 +203,9 @@ final class SharedMachineRules implements Rule {
 
   /** Returns the directories of a commit log; there may be several, separated by commas. */
   private static Set<String> commitLogs(PropertyLines file) {
-    String paths = file.value("storePathCommitLog", root(file) + "/commitlog");
-    return Stream.of(paths.split(",")).map(SharedMachineRules::normal).collect(toSet());
+    return StorePaths.of(file.properties(), "", "~").log().stream()
+        .map(SharedMachineRules::normal)
+        .collect(toSet());
   }
 
   private static String normal(String path) {
