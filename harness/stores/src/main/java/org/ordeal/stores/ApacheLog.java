@@ -1,12 +1,9 @@
 package org.ordeal.stores;
 
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.ordeal.faults.disk.MessageRecords;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
-import org.ordeal.model.failure.UsageException;
 
 /**
  * Finds the records of a commit log. Each record names its own position, so reading can go on
@@ -26,21 +23,14 @@ final class ApacheLog {
 
   private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096).asReadOnlyBuffer();
 
-  final Path folder;
   final NumberedFiles data;
 
   /** Bytes before each record. */
   final int header;
 
-  ApacheLog(Path store, int bufferBytes) {
-    List<Path> ledgers = NumberedFiles.list(store, "dledger-*");
-    if (ledgers.size() > 1) {
-      throw new UsageException(
-          "%s has several folders dledger-*. Check a copy with one.".formatted(store));
-    }
-    header = ledgers.isEmpty() ? 0 : 48;
-    folder = ledgers.isEmpty() ? store.resolve("commitlog") : ledgers.getFirst().resolve("data");
-    data = new NumberedFiles(folder, bufferBytes);
+  ApacheLog(StoreSource store, int bufferBytes) {
+    header = store.ledger() == null ? 0 : 48;
+    data = new NumberedFiles(store.logFolders(), bufferBytes);
   }
 
   /** Returns the intact record at a position, which is that behind DLedger's header. */

@@ -2,6 +2,7 @@ package org.ordeal.stores;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,10 @@ final class DamageTally {
   private static final int MAX_LISTED = 1_000;
   private static final int MAX_LISTED_IN_STORE = 50_000;
   private static final int MAX_ID_LENGTH = 64;
+
+  /** Kinds whose messages this store serves, or does not count as its own. */
+  private static final Set<DamageKind> SERVED =
+      Set.of(DamageKind.DIVERGED_LOG, DamageKind.LONGER_REPLICA);
 
   /** The messages of one queue that have one kind of damage. */
   static final class Affected {
@@ -69,8 +74,31 @@ final class DamageTally {
         : kind;
   }
 
+  /** Returns whether some damage of a kind was found in a queue. */
+  boolean has(DamageKind kind, String queue) {
+    return damages.getOrDefault(kind, Map.of()).containsKey(queue);
+  }
+
+  /** Counts the damaged messages of a queue from an offset on; an upper bound beyond the listed. */
+  long blockedFrom(String queue, long offset) {
+    Set<Long> offsets = new HashSet<>();
+    long unlisted = 0;
+    for (var ofKind : damages.entrySet()) {
+      Affected all = ofKind.getValue().get(queue);
+      if (all != null && all.count > 0 && !SERVED.contains(ofKind.getKey())) {
+        all.messages.stream()
+            .map(StoredAt::offset)
+            .filter(at -> at >= offset)
+            .forEach(offsets::add);
+        long room = all.messages.getLast().offset() - offset;
+        unlisted += Math.clamp(room, 0, all.count - all.messages.size());
+      }
+    }
+    return offsets.size() + unlisted;
+  }
+
   static boolean isEssential(String part) {
-    return part.matches("(commitlog|consumequeue|config/).*\\)|batchconsumequeue|light queues");
+    return part.matches("(commitlog|consumequeue|config/)[^,]*\\)|batchconsumequeue|light queues");
   }
 
   static String queueOf(ParsedRecord message) {

@@ -1,5 +1,6 @@
 package org.ordeal.stores;
 
+import com.google.common.math.LongMath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -7,7 +8,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -17,22 +20,27 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a folder that are named by the position of their first byte, read as one sequence
- * through a buffer. Missing bytes read as zeros. Only with a {@link #LARGE} buffer does it keep a
- * file open, so that the kernel reads ahead: a store can have more queues than a process has
+ * The files of some folders that are named by the position of their first byte, read as one
+ * sequence through a buffer. Missing bytes read as zeros. Only with a {@link #LARGE} buffer does it
+ * keep a file open, so that the kernel reads ahead: a store can have more queues than a process has
  * descriptors. For one thread; throws {@link UncheckedIOException}.
  */
 final class NumberedFiles implements AutoCloseable {
   /** Size of a buffer for long sequential reads. It fits into a processor's cache. */
   static final int LARGE = 256 << 10;
 
+  private static final int MAX_NAMED = 10;
   private static final Pattern NAME = Pattern.compile("00\\d{18}");
 
   final NavigableMap<Long, Path> files = new TreeMap<>();
   final Set<Path> strays = new TreeSet<>();
+  final Set<Path> folders = new TreeSet<>();
 
-  /** The size that all files should have. */
-  final long fileBytes;
+  /** Files that have the name of one of {@link #files}, which they map to. */
+  final Map<Path, Path> twins = new TreeMap<>();
+
+  /** The size by which positions are mapped to files. */
+  long fileBytes;
 
   private final boolean staysOpen;
   private ByteBuffer buffer;
@@ -40,18 +48,101 @@ final class NumberedFiles implements AutoCloseable {
   private @Nullable Path opened;
   private @Nullable FileChannel channel;
 
-  NumberedFiles(Path folder, int bufferBytes) {
-    for (Path file : list(folder, "*")) {
-      if (NAME.matcher(name(file)).matches() && Files.isRegularFile(file)) {
-        files.put(Long.valueOf(name(file)), file);
-      } else if (Files.isRegularFile(file)) {
-        strays.add(file);
-      }
+  NumberedFiles(List<Path> places, int bufferBytes) {
+    for (Path place : places) {
+      list(place, "*").forEach(this::add);
     }
-    fileBytes = files.values().stream().mapToLong(file -> file.toFile().length()).max().orElse(0);
+    long largest =
+        files.values().stream().mapToLong(file -> file.toFile().length()).max().orElse(0);
+    fileBytes = stride() > 0 ? stride() : largest;
     staysOpen = bufferBytes == LARGE;
     buffer = staysOpen ? ByteBuffer.allocateDirect(LARGE) : ByteBuffer.allocate(bufferBytes);
     buffer.limit(0);
+  }
+
+  private void add(Path file) {
+    if (Files.isDirectory(file)) {
+      folders.add(file);
+    } else if (!Files.isRegularFile(file)) {
+      // It has just expired, or it is a link to a disk that is not mounted.
+      if (Files.isSymbolicLink(file)) {
+        strays.add(file);
+      }
+    } else if (!isNumbered(file)) {
+      strays.add(file);
+    } else if (files.putIfAbsent(Long.valueOf(name(file)), file) != null) {
+      Path other = Objects.requireNonNull(files.get(Long.valueOf(name(file))));
+      Path kept = addsNothing(other, file) && !addsNothing(file, other) ? file : other;
+      files.put(Long.valueOf(name(file)), kept);
+      twins.put(kept.equals(file) ? other : file, kept);
+    }
+  }
+
+  static boolean isNumbered(Path file) {
+    return NAME.matcher(name(file)).matches();
+  }
+
+  /**
+   * Returns whether a file has only zeros from the first byte on in which it differs from another.
+   */
+  static boolean addsNothing(Path file, Path other) {
+    try {
+      long from = Files.mismatch(file, other);
+      ByteBuffer zeros = ByteBuffer.allocate(LARGE);
+      ByteBuffer bytes = ByteBuffer.allocate(LARGE);
+      for (long at = from; from >= 0 && at < Files.size(file); at += LARGE) {
+        if (!fill(bytes.clear(), file, at).equals(zeros)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Returns the size of a file that ends where the next one begins; 0 if there is none. */
+  long stride() {
+    for (var file : files.entrySet()) {
+      long size = file.getValue().toFile().length();
+      if (size > 0 && files.containsKey(file.getKey() + size)) {
+        return size;
+      }
+    }
+    return 0;
+  }
+
+  /** Reads by the size that the files should have, unless their names contradict it. */
+  void expect(long size) {
+    if (size > 0 && stride() == 0 && files.keySet().stream().allMatch(start -> start % size == 0)) {
+      fileBytes = size;
+    }
+  }
+
+  /** Returns the names of the first few absent files that would have a part of a range. */
+  List<String> absent(long from, long to) {
+    List<String> names = new ArrayList<>();
+    long at = Math.max(from, start());
+    while (fileBytes > 0 && at < to && names.size() < MAX_NAMED) {
+      long first = at - at % fileBytes;
+      if (at >= endOfFile(at)) {
+        names.add("%020d".formatted(first));
+      }
+      at = first + fileBytes;
+    }
+    return names;
+  }
+
+  /**
+   * Returns whether the files are every second, every third or the like, as on one of several
+   * disks.
+   */
+  boolean alternates() {
+    long common = 0;
+    for (long position : files.keySet()) {
+      common = LongMath.gcd(common, position - start());
+    }
+    return fileBytes > 0 && common > fileBytes && common % fileBytes == 0;
   }
 
   /** Returns the matching children of a folder by name; none if there is no such folder. */
@@ -75,7 +166,9 @@ final class NumberedFiles implements AutoCloseable {
    * Fills the rest of a buffer from a byte of a file on, and with zeros where the file has none.
    */
   static ByteBuffer fill(ByteBuffer buffer, Path file, long from) {
-    return new NumberedFiles(file, 0).load(buffer, file, from);
+    return Files.isDirectory(file)
+        ? buffer.put(new byte[buffer.remaining()]).flip()
+        : new NumberedFiles(List.of(), 0).load(buffer, file, from);
   }
 
   private ByteBuffer load(ByteBuffer buffer, Path file, long from) {

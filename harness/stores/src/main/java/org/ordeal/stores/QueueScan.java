@@ -1,8 +1,6 @@
 package org.ordeal.stores;
 
-import java.util.HashMap;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.stores.StoreReport.StoredAt;
@@ -15,11 +13,18 @@ final class QueueScan {
   static final int ENTRY_BYTES = 20;
 
   /** The size in the entries that fill a file up to the first message of its queue. */
-  private static final int FILLER = Integer.MAX_VALUE;
+  static final int FILLER = Integer.MAX_VALUE;
 
-  private record QueueSlot(long position, int size, long tag) {}
+  record QueueSlot(long position, int size, long tag) {
+    boolean isMessage() {
+      return size > 0 && size != FILLER;
+    }
+  }
 
   final String topic;
+
+  /** {@code TOPIC/QUEUE}. */
+  final String name;
 
   /** False for the queues of a deleted topic. */
   final boolean checked;
@@ -33,12 +38,17 @@ final class QueueScan {
   long firstMillis = Long.MAX_VALUE;
   long firstOffset = Long.MAX_VALUE;
 
-  private final NumberedFiles entries;
-  private final String name;
+  /** True if the log still has messages of a deleted topic of the same name. */
+  boolean recreated;
+
+  /** The position of the message at offset 0, if the queue still has it; else 0. */
+  long origin;
+
+  final NumberedFiles entries;
   private final StoreScan store;
 
   /** The first blank entry of the last three files, where {@code ConsumeQueue.recover} stops. */
-  private final long end;
+  final long end;
 
   private long cursor;
   private long lastOffset = -1;
@@ -52,33 +62,48 @@ final class QueueScan {
     cursor = entries.start() / ENTRY_BYTES;
     long offset = entries.startOfLast(3) / ENTRY_BYTES;
     long reached = 0;
-    for (QueueSlot one = at(offset); one.position >= 0 && one.size > 0; one = at(++offset)) {
+    for (QueueSlot one = at(offset); one.position >= 0 && one.size > 0; one = at(offset)) {
       reached = one.size == FILLER ? 0 : one.position + one.size;
+      offset = Math.max(offset + 1, entries.skipGap((offset + 1) * ENTRY_BYTES) / ENTRY_BYTES);
     }
     end = offset;
     dispatched = reached;
   }
 
-  private QueueSlot at(long offset) {
+  int number() {
+    return Integer.parseInt(name.substring(name.lastIndexOf('/') + 1));
+  }
+
+  /** Looks the first message up, once the log can be read. */
+  void findOrigin() {
+    QueueSlot first = at(0);
+    boolean intact =
+        end > 0
+            && first.isMessage()
+            && store
+                .recordOf(name, first.position)
+                .filter(one -> one.offset() == 0 && one.size() == first.size)
+                .isPresent();
+    origin = intact ? first.position : 0;
+  }
+
+  QueueSlot at(long offset) {
     long at = offset * ENTRY_BYTES;
     return new QueueSlot(entries.getLong(at), entries.getInt(at + 8), entries.getLong(at + 12));
   }
 
   /** Takes the next record of this queue. */
   void accept(ParsedRecord message, long position) {
+    if (position < origin) {
+      recreated = true;
+      return;
+    }
     long offset = message.offset();
     QueueSlot found = offset < end ? at(offset) : new QueueSlot(0, 0, 0);
     // Delays keep a time in place of the hash, and extended queues an address.
     boolean hashed = !topic.equals(StoreMetadata.DELAYS) && found.tag > Long.MIN_VALUE / 2;
     long tag =
         hashed && !StoreScan.isTorn(message) ? message.property("TAGS").hashCode() : found.tag;
-    if (offset == 0 && cursor == 0 && lastOffset >= 0 && found.position == position) {
-      Stream.of(DamageKind.HIDDEN_MESSAGE, DamageKind.REUSED_OFFSET)
-          .forEach(kind -> store.found.damages.getOrDefault(kind, new HashMap<>()).remove(name));
-      store.found.notes.add(
-          "The queues of %s began again at offset 0, as after a deletion. Older messages are not served."
-              .formatted(topic));
-    }
     if (found.size == message.size()
         && isPartOf(found.position, position)
         && (offset >= cursor || found.position == position)) {
@@ -132,7 +157,8 @@ final class QueueScan {
   private void passOver(long offset, long position) {
     while (cursor < offset && at(cursor).position < position) {
       QueueSlot one = at(cursor);
-      if (one.size > 0 && one.size != FILLER && one.position >= store.start) {
+      if (one.isMessage() && one.position >= store.start) {
+        firstOffset = Math.min(firstOffset, cursor);
         DamageKind kind =
             store.isBroken(one.position) ? DamageKind.BROKEN_LOG : DamageKind.WRONG_ENTRY;
         store.found.add(kind, name, new StoredAt(cursor, one.position, ""));
@@ -151,5 +177,31 @@ final class QueueScan {
     if (cursor < end && !store.running) {
       store.found.notes.add("The next start drops queue entries beyond the end of the log.");
     }
+    if (recreated) {
+      store.found.notes.add(
+          "The queues of %s began again at offset 0: the topic was deleted and created again. Older messages are not served."
+              .formatted(topic));
+    }
+  }
+
+  /**
+   * Returns the offset of the first deleted message of a delay level that was due after a time, or
+   * else {@link #firstOffset}.
+   */
+  long firstDeletedDueAfter(long millis) {
+    long offset = firstOffset;
+    while (millis > 0 && offset > 0 && at(offset - 1).isMessage() && at(offset - 1).tag > millis) {
+      offset--;
+    }
+    return offset;
+  }
+
+  /** Counts the first messages of a delay level, as far as they were due by a time. */
+  long countDueBy(long millis) {
+    long offset = firstOffset;
+    while (offset < end && at(offset).tag > 0 && at(offset).tag <= millis) {
+      offset++;
+    }
+    return offset - firstOffset;
   }
 }

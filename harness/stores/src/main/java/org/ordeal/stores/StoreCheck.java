@@ -8,12 +8,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.model.failure.UsageException;
@@ -23,23 +24,45 @@ import org.ordeal.stores.StoreReport.StoredAt;
 /**
  * Checks the stores of one broker group of Apache RocketMQ 4.x or 5.x, each by itself and against
  * the others. It writes nothing and reads no clock. Its memory grows with the number of queues, not
- * with that of messages. The methods are thread-safe.
+ * with that of messages. The static methods are thread-safe.
  */
 public final class StoreCheck {
   /** A slave copies the topics of its master at least once in this time. */
   private static final long TOPIC_COPY_MILLIS = 120_000;
 
   private static final int PROGRESS_SHIFT = 30;
-  private static final String OF_SYSTEM = "(?i).*(rmq_sys_|SCHEDULE_TOPIC_|%RETRY%).*";
+  private static final Pattern OF_SYSTEM =
+      Pattern.compile("(?i).*(rmq_sys_|SCHEDULE_TOPIC_|%RETRY%).*");
 
-  private final List<StoreScan> stores = new ArrayList<>();
+  final List<StoreScan> stores = new ArrayList<>();
+  final boolean masterFirst;
+  private final List<StoreReport> reports = new ArrayList<>();
 
-  private final boolean masterFirst;
-  private final Function<Path, String> names;
-
-  private StoreCheck(boolean masterFirst, Function<Path, String> names) {
+  private StoreCheck(boolean masterFirst) {
     this.masterFirst = masterFirst;
-    this.names = names;
+  }
+
+  /** Returns a report for each store, in their order. */
+  public List<StoreReport> reports() {
+    return List.copyOf(reports);
+  }
+
+  /** Returns a report for each of some stores, of which only the roots are known. */
+  public static List<StoreReport> of(
+      List<Path> roots,
+      boolean masterFirst,
+      java.util.function.Function<Path, String> names,
+      Consumer<String> progress)
+      throws IOException {
+    return of(
+            roots.stream().map(root -> StoreSource.whole(names.apply(root), root)).toList(),
+            masterFirst,
+            progress)
+        .reports();
+  }
+
+  static boolean isOfSystem(String name) {
+    return OF_SYSTEM.matcher(name).matches();
   }
 
   /** Returns whether a directory looks like a storePathRootDir. */
@@ -48,24 +71,21 @@ public final class StoreCheck {
   }
 
   /**
-   * Returns a report for each store, in their order.
+   * Checks the stores of one group.
    *
    * @param masterFirst whether the first store is that of the master, if the group has a fixed one
-   * @param names gives the name of a store in the reports
    * @param progress takes a line for each GiB of a log
    * @throws UsageException if a directory is no whole store of Apache RocketMQ
    * @throws IOException if a file cannot be read; no content of a file causes it
    */
-  public static List<StoreReport> of(
-      List<Path> replicas,
-      boolean masterFirst,
-      Function<Path, String> names,
-      Consumer<String> progress)
+  public static StoreCheck of(
+      List<StoreSource> replicas, boolean masterFirst, Consumer<String> progress)
       throws IOException {
-    StoreCheck check = new StoreCheck(masterFirst, names);
+    StoreCheck check = new StoreCheck(masterFirst);
     List<StoreScan> scans = new ArrayList<>();
     try {
-      for (Path root : replicas) {
+      for (StoreSource source : replicas) {
+        Path root = source.root();
         // Only the reference broker has a file of this name.
         if (!isStore(root) || Files.exists(root.resolve("vote"))) {
           throw new UsageException(
@@ -73,13 +93,18 @@ public final class StoreCheck {
                   .formatted(root));
         }
       }
-      for (Path root : replicas) {
-        scans.add(new StoreScan(root));
+      for (StoreSource source : replicas) {
+        scans.add(new StoreScan(source));
         check.read(scans.getLast(), progress);
       }
-      scans.forEach(check::checkProgress);
-      scans.forEach(check::checkTopics);
-      return scans.stream().map(check::report).toList();
+      for (StoreScan store : scans) {
+        new ConsumerCheck(store, scans, check.isSlave(store)).run();
+        check.checkTopics(store);
+        check.checkRecreatedTopics(store);
+        store.askForOtherFolders();
+      }
+      scans.forEach(store -> check.reports.add(check.report(store)));
+      return check;
     } catch (UncheckedIOException unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
     } finally {
@@ -97,7 +122,7 @@ public final class StoreCheck {
     Set<String> held = new TreeSet<>();
     Set<String> seen = new HashSet<>();
     try {
-      ApacheLog log = new ApacheLog(store, 1 << 16);
+      ApacheLog log = new ApacheLog(StoreSource.of(store, ""), 1 << 16);
       for (long at = log.find(log.data.start(), Long.MAX_VALUE); at >= 0; ) {
         Optional<ParsedRecord> record = log.record(at);
         record.flatMap(ParsedRecord::value).filter(values::contains).ifPresent(seen::add);
@@ -124,10 +149,11 @@ public final class StoreCheck {
           if ((position - store.start) >> PROGRESS_SHIFT > shown[0]) {
             shown[0] = (position - store.start) >> PROGRESS_SHIFT;
             long all = (store.log.data.end() - store.start) >> PROGRESS_SHIFT;
-            progress.accept("%s: %d of %d GiB".formatted(store.root, shown[0], all));
+            progress.accept("%s: %d of %d GiB".formatted(store.source.name(), shown[0], all));
           }
         });
     TimerScan.check(store);
+    store.inventory.noteAssumedSizes();
     stores.forEach(other -> compareFiles(store, other));
     stores.add(store);
   }
@@ -151,6 +177,8 @@ public final class StoreCheck {
           || other.log.record(position).filter(StoreScan::isTorn).isPresent()) {
         return;
       }
+      store.differs = true;
+      other.differs = true;
       if (store.log.header > 0
           ? position < Math.min(store.committed, other.committed)
           : store.metadata.epochAt(position) == other.metadata.epochAt(position)) {
@@ -159,7 +187,7 @@ public final class StoreCheck {
       }
       store.found.notes.add(
           "The end of the log differs from that of %s. The replica that does not become master truncates its own."
-              .formatted(names.apply(other.root)));
+              .formatted(other.source.name()));
     }
   }
 
@@ -176,7 +204,7 @@ public final class StoreCheck {
       cut.found.add(
           DamageKind.WRONG_FILE_SIZE,
           "Log files have %d bytes in %s and %d in %s: one was cut, or mappedFileSizeCommitLog differs"
-              .formatted(size, names.apply(store.root), otherSize, names.apply(other.root)));
+              .formatted(size, store.source.name(), otherSize, other.source.name()));
     }
     store.metadata.epochs.forEach(
         (position, epoch) -> {
@@ -186,67 +214,72 @@ public final class StoreCheck {
             store.found.add(
                 DamageKind.BROKEN_EPOCHS,
                 "Epoch %d begins at position %d, and elsewhere in %s"
-                    .formatted(epoch, position, names.apply(other.root)));
+                    .formatted(epoch, position, other.source.name()));
           }
         });
   }
 
-  /** A slave copies progress before messages, so the longest replica of a queue counts. */
-  private void checkProgress(StoreScan store) {
-    for (var one : store.metadata.progress) {
-      String name = one.topic() + "/" + one.queue();
-      long end =
-          stores.stream()
-              .flatMap(each -> Stream.ofNullable(each.queues.get(name)))
-              .mapToLong(queue -> queue.nextOffset)
-              .max()
-              .orElse(0);
-      String what =
-          "%s is at offset %d of %s, which ends at %d"
-              .formatted(one.owner(), one.offset(), name, end);
-      long first = store.firstOffset(name);
-      for (StoreScan other : stores) {
-        if (first < Long.MAX_VALUE && Math.max(one.offset(), other.firstOffset(name)) < first) {
-          store.found.notes.add(
-              "Deleted log files had messages of %s that a group has not consumed. %s still has some: copy it before they expire."
-                  .formatted(one.topic(), names.apply(other.root)));
-        }
-      }
-      if (Math.max(one.offset(), first) < end && store.metadata.isClosed(one)) {
-        store.found.add(DamageKind.CLOSED_QUEUE, what);
-      } else if (one.offset() > end
-          && store.metadata.hasQueueFiles(one.topic(), store.queues.containsKey(name))) {
-        if (List.of(StoreMetadata.DELAYS, TimerScan.TOPIC).contains(one.topic())
-            && !store.metadata.before5
-            && !store.running) {
-          store.found.notes.add(
-              what + ". The next start corrects that; for timers, from 5.3.2 on.");
-        } else {
-          store.found.add(DamageKind.PROGRESS_AHEAD, what);
-        }
+  /** A slave is not told that a topic was deleted, so it appends to the old queues. */
+  private void checkRecreatedTopics(StoreScan store) {
+    for (QueueScan queue : store.queues.values()) {
+      recreatedIn(store, queue)
+          .ifPresent(
+              other ->
+                  store.found.notes.add(
+                      "The topic %s was deleted and created again, as %s shows. This store kept the old queues, and serves deleted messages in place of the new ones."
+                          .formatted(queue.topic, other.source.name())));
+    }
+  }
+
+  /** Finds a replica whose queue of the same name belongs to a later topic of that name. */
+  Optional<StoreScan> recreatedIn(StoreScan store, QueueScan queue) {
+    for (StoreScan other : stores) {
+      QueueScan theirs = other.queues.get(queue.name);
+      if (theirs != null
+          && theirs.recreated
+          && theirs.origin > queue.origin
+          && theirs.origin < store.end
+          && queue.checked
+          && queue.at(0).isMessage()) {
+        return Optional.of(other);
       }
     }
+    return Optional.empty();
   }
 
   /** Slaves and recoveries keep the queues of deleted topics, so a queue alone proves no loss. */
   private void checkTopics(StoreScan store) {
     Set<String> unknown = new TreeSet<>();
-    for (QueueScan queue : store.queues.values()) {
-      if (queue.firstMillis < Long.MAX_VALUE
-          && !store.metadata.topicsUnread
-          && !store.metadata.knows(queue.topic)) {
-        boolean overdue =
-            store.newestMillis - queue.firstMillis > TOPIC_COPY_MILLIS
-                && stores.stream().anyMatch(one -> one.metadata.knows(queue.topic));
-        if (!isSlave(store) && (overdue || store.metadata.topics.isEmpty())) {
+    boolean lost =
+        store.metadata.topics.isEmpty()
+            || store.metadata.config(StoreMetadata.TOPICS).state() == ConfigFile.ConfigState.BACKUP;
+    Map<String, Long> firstMillis = new TreeMap<>();
+    store.orphanTopics.forEach(topic -> firstMillis.put(topic, store.newestMillis));
+    store
+        .queues
+        .values()
+        .forEach(queue -> firstMillis.merge(queue.topic, queue.firstMillis, Math::min));
+    firstMillis.forEach(
+        (topic, millis) -> {
+          if (millis == Long.MAX_VALUE
+              || store.metadata.topicsUnread
+              || store.metadata.knows(topic)) {
+            return;
+          }
+          boolean overdue =
+              store.newestMillis - millis > TOPIC_COPY_MILLIS
+                  && stores.stream().anyMatch(one -> one.metadata.knows(topic));
+          if (isSlave(store) || !(overdue || lost)) {
+            unknown.add(topic);
+            return;
+          }
           store.found.add(
               DamageKind.MISSING_TOPIC,
-              "config/topics.json lacks %s; the log keeps its messages".formatted(queue.topic));
-        } else {
-          unknown.add(queue.topic);
-        }
-      }
-    }
+              "config/topics.json lacks %s; the log keeps its messages".formatted(topic));
+          if (lost) {
+            store.lostConfigs.add(StoreMetadata.TOPICS);
+          }
+        });
     if (!unknown.isEmpty()) {
       store.found.notes.add(
           "These topics have messages and are not in config/topics.json, as if deleted or not copied yet: %s."
@@ -270,18 +303,18 @@ public final class StoreCheck {
         List<String> intact =
             stores.stream()
                 .filter(it -> count > 0 && all.stream().allMatch(one -> has(it, subject, one)))
-                .map(it -> names.apply(it.root))
+                .map(it -> it.source.name())
                 .toList();
         damages.add(new StoreDamage(kind, cause, subject, count, all, intact));
       }
     }
     damages.sort(
-        Comparator.comparing(StoreDamage::kind)
-            .thenComparing(one -> one.subject().matches(OF_SYSTEM)));
+        Comparator.comparing(StoreDamage::kind).thenComparing(one -> isOfSystem(one.subject())));
     return new StoreReport(
-        names.apply(store.root),
+        store.source.name(),
         store.messages,
         List.copyOf(damages),
+        List.copyOf(store.backlogs),
         List.copyOf(store.found.notes),
         List.copyOf(store.found.unread));
   }

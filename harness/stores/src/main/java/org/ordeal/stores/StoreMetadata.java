@@ -1,24 +1,28 @@
 package org.ordeal.stores;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.wire.LenientJson;
 import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.stores.ConfigFile.ConfigState;
 
 /**
  * The small files of a store, as a starting broker reads them: checkpoints, settings and epochs.
@@ -26,16 +30,43 @@ import org.ordeal.history.anomaly.DamageKind;
 final class StoreMetadata {
   static final String DELAYS = "SCHEDULE_TOPIC_XXXX";
 
-  /** A longer file does not fit into a small heap once it is parsed. */
-  private static final int MAX_TEXT_BYTES = 16 << 20;
+  static final String TOPICS = "topics.json";
+  static final String GROUPS = "subscriptionGroup.json";
+  static final String OFFSETS = "consumerOffset.json";
+  static final String DELAY_OFFSETS = "delayOffset.json";
+
+  /** The files whose content nothing restores. */
+  private static final List<String> ESSENTIAL = List.of(TOPICS, GROUPS, OFFSETS, DELAY_OFFSETS);
+
+  /** The other files without which no broker of 4.x or 5.x starts. */
+  private static final List<String> LOADED = List.of("consumerFilter.json");
+
+  private static final List<String> LOADED_SINCE_5 =
+      List.of("consumerOrderInfo.json", "topicQueueMapping.json", "timermetrics");
 
   private static final Pattern COMMITTED = Pattern.compile("committedIndex=(\\d+)");
   private static final Pattern EPOCH = Pattern.compile("(?m)^(\\d+)-(\\d+)$");
-  private static final String READ =
-      "commitlog|dledger-.*|consumequeue|config|checkpoint|(abort|lock|epochFile|broker|timerlog).*|timerwheel";
 
-  /** The next offset that a group or a delay level takes from a queue. */
-  record StoredProgress(String owner, String topic, long queue, long offset) {}
+  /** The next offset that a group, a delay level or the timer wheel takes from a queue. */
+  record StoredProgress(String consumer, String topic, long queue, long offset) {
+    static final String GROUP = "group ";
+
+    static StoredProgress ofDelays(long queue, long offset) {
+      return new StoredProgress("delay level " + (queue + 1), DELAYS, queue, offset);
+    }
+
+    boolean isGroup() {
+      return consumer.startsWith(GROUP);
+    }
+
+    String group() {
+      return consumer.substring(GROUP.length());
+    }
+
+    String queueName() {
+      return topic + "/" + queue;
+    }
+  }
 
   final boolean crashed;
   final boolean before5;
@@ -52,6 +83,8 @@ final class StoreMetadata {
   private final long confirmed;
   long committedIndex = -1;
   final Map<?, ?> topics;
+  final Set<String> groups = new TreeSet<>();
+  final Map<String, ConfigFile> configs = new TreeMap<>();
   final List<StoredProgress> progress = new ArrayList<>();
 
   /** The controller's epochs by their first position. */
@@ -59,13 +92,15 @@ final class StoreMetadata {
 
   final boolean topicsUnread;
 
-  private final Path root;
+  private final StoreSource source;
+  private final Map<String, Long> offsets = new HashMap<>();
   private final DamageTally found;
   private final Set<String> batchTopics = new HashSet<>();
   private final boolean queuesInRocksDb;
 
-  StoreMetadata(Path root, DamageTally found) throws IOException {
-    this.root = root;
+  StoreMetadata(StoreSource source, DamageTally found) throws IOException {
+    Path root = source.root();
+    this.source = source;
     this.found = found;
     crashed = Files.exists(root.resolve("abort"));
     ByteBuffer checkpoint =
@@ -74,39 +109,97 @@ final class StoreMetadata {
     queuedMillis = Math.min(syncedMillis, checkpoint.getLong(8)) - 3_000; // as getMinTimestamp
     confirmed = checkpoint.getLong(32);
     queuedPosition = checkpoint.getLong(40);
-    for (Path ledger : NumberedFiles.list(root, "dledger-*")) {
+    Path ledger = source.ledger();
+    if (ledger != null) {
       found.unread.add(root.relativize(ledger) + "/index (a start rebuilds a lost one)");
-      String both = text(ledger.resolve("checkpoint")) + text(ledger.resolve("checkpoint.bak"));
+      String both =
+          ConfigFile.text(ledger.resolve("checkpoint"))
+              + ConfigFile.text(ledger.resolve("checkpoint.bak"));
       Matcher line = COMMITTED.matcher(both);
       committedIndex = line.find() ? number(line.group(1)) : -1;
-      NumberedFiles.list(root.resolve("commitlog"), "0*")
-          .forEach(_ -> found.unread.add("commitlog (from before DLedger)"));
     }
-    listUnread();
+    FileInventory.listUnread(source, found);
     queuesInRocksDb =
         found.unread.stream().anyMatch(part -> part.matches("consumequeue.*RocksDB.*"));
     NumberedFiles.list(root.resolve("batchconsumequeue"), "*")
         .forEach(topic -> batchTopics.add(NumberedFiles.name(topic)));
-    Map<?, ?> ofTopics = config("topics.json");
+    for (String name : Iterables.concat(ESSENTIAL, LOADED)) {
+      load(name);
+    }
+    Map<?, ?> ofTopics = config(TOPICS).content();
     topicsUnread =
         found.unread.stream().anyMatch(part -> part.matches("config/(topics|rdb|metadata).*"));
     topics = topicsUnread ? Map.of() : map(ofTopics.get("topicConfigTable"));
-    before5 = !topics.isEmpty() && !map(ofTopics.get("dataVersion")).containsKey("stateVersion");
-    config("subscriptionGroup.json");
+    before5 =
+        source.version().isEmpty()
+            ? !topics.isEmpty() && !map(ofTopics.get("dataVersion")).containsKey("stateVersion")
+            : source.version().startsWith("4.");
+    for (String name : before5 ? List.<String>of() : LOADED_SINCE_5) {
+      load(name);
+    }
+    map(config(GROUPS).content().get("subscriptionGroupTable"))
+        .keySet()
+        .forEach(group -> groups.add(group.toString().replace("\"", "")));
     readProgress();
     readEpochs();
   }
 
-  private void listUnread() {
-    for (Path folder : List.of(root, root.resolve("config"))) {
-      for (Path part : NumberedFiles.list(folder, "*")) {
-        String name = root.relativize(part).toString();
-        if (Files.isRegularFile(part.resolve("CURRENT"))) {
-          found.unread.add(name + " (RocksDB)");
-        } else if (!name.matches(READ) && (folder.equals(root) || Files.isDirectory(part))) {
-          found.unread.add(name.equals("index") ? "index (of message keys)" : name);
-        }
-      }
+  /** Returns the paths of all JSON files that are read, and of their backups. */
+  static Stream<String> configNames() {
+    return Stream.of(ESSENTIAL, LOADED, LOADED_SINCE_5)
+        .flatMap(List::stream)
+        .flatMap(name -> Stream.of("config/" + name, "config/" + name + ".bak"));
+  }
+
+  ConfigFile config(String name) {
+    return Objects.requireNonNull(configs.get(name));
+  }
+
+  private void load(String name) throws IOException {
+    ConfigFile file = ConfigFile.read(source.root(), name);
+    boolean essential = ESSENTIAL.contains(name);
+    if (file.state() == ConfigState.UNREAD) {
+      found.unread.add("config/%s%s".formatted(name, essential ? " (too large)" : ""));
+    } else if (isBroken(file)) {
+      found.add(DamageKind.BROKEN_CONFIG, "config/" + name);
+    } else if (essential && file.state() == ConfigState.BACKUP) {
+      found.notes.add(file.describe() + ".");
+    }
+    boolean inRocksDb =
+        found.unread.stream().anyMatch(part -> part.matches("config/.*\\(RocksDB\\)"));
+    configs.put(
+        name,
+        inRocksDb && file.state() == ConfigState.ABSENT
+            ? new ConfigFile(name, file.path(), ConfigState.UNREAD, Map.of())
+            : file);
+  }
+
+  /** Returns whether a file keeps the broker from starting, or has lost content that matters. */
+  static boolean isBroken(ConfigFile file) {
+    boolean bothEmpty =
+        file.state() == ConfigState.EMPTY
+            && Files.exists(file.path().resolveSibling(file.name() + ".bak"));
+    return file.state() == ConfigState.REFUSED
+        || (ESSENTIAL.contains(file.name()) && (bothEmpty || file.state() == ConfigState.BROKEN));
+  }
+
+  Stream<String> topicNames() {
+    return topics.keySet().stream().map(Object::toString);
+  }
+
+  Stream<String> groupsWithOffsets() {
+    return progress.stream().filter(StoredProgress::isGroup).map(StoredProgress::group);
+  }
+
+  /** Returns the offset of the same consumer and queue in this store; -1 if it has none. */
+  long offsetOf(StoredProgress other) {
+    return offsets.getOrDefault(other.consumer + "@" + other.queueName(), -1L);
+  }
+
+  void add(StoredProgress one) {
+    if (one.queue >= 0 && one.offset >= 0) {
+      progress.add(one);
+      offsets.put(one.consumer + "@" + one.queueName(), one.offset);
     }
   }
 
@@ -135,56 +228,27 @@ final class StoreMetadata {
         || topics.containsKey('"' + topic + '"'); // as LenientJson returns a name of digits
   }
 
-  private void readProgress() throws IOException {
-    map(config("consumerOffset.json").get("offsetTable"))
-        .forEach(
-            (key, offsets) -> {
-              String owner = "config/consumerOffset.json: " + key;
-              String topic = key.toString().split("@", 2)[0];
-              map(offsets)
-                  .forEach(
-                      (queue, offset) ->
-                          progress.add(
-                              new StoredProgress(owner, topic, number(queue), number(offset))));
-            });
-    map(config("delayOffset.json").get("offsetTable"))
-        .forEach(
-            (level, offset) ->
-                progress.add(
-                    new StoredProgress(
-                        "config/delayOffset.json: level " + level,
-                        DELAYS,
-                        number(level) - 1,
-                        number(offset))));
-  }
-
-  /** Reads a file or else its backup, as {@code ConfigManager.load} does. */
-  private Map<?, ?> config(String name) throws IOException {
-    Path file = root.resolve("config").resolve(name);
-    Path backup = file.resolveSibling(name + ".bak");
-    if (file.toFile().length() > MAX_TEXT_BYTES) {
-      found.unread.add("config/%s (too large)".formatted(name));
-      return Map.of();
+  private void readProgress() {
+    for (var ofGroup : map(config(OFFSETS).content().get("offsetTable")).entrySet()) {
+      String[] names = ofGroup.getKey().toString().split("@", 2);
+      String consumer = StoredProgress.GROUP + names[names.length - 1];
+      map(ofGroup.getValue())
+          .forEach(
+              (queue, offset) ->
+                  add(new StoredProgress(consumer, names[0], number(queue), number(offset))));
     }
-    for (Path one : List.of(file, backup)) {
-      try {
-        return map(LenientJson.parse(text(one)));
-      } catch (IllegalArgumentException | StackOverflowError broken) {
-        if (one.equals(backup) && (Files.exists(backup) || file.toFile().length() > 0)) {
-          found.add(DamageKind.BROKEN_CONFIG, "config/" + name);
-        }
-      }
-    }
-    return Map.of();
+    map(config(DELAY_OFFSETS).content().get("offsetTable"))
+        .forEach(
+            (level, offset) -> add(StoredProgress.ofDelays(number(level) - 1, number(offset))));
   }
 
   /**
    * {@code CheckpointFile} takes the backup after a wrong checksum, but not after a wrong number.
    */
   private void readEpochs() throws IOException {
-    List<Path> files = NumberedFiles.list(root, "epochFileCheckpoint{,.bak}");
+    List<Path> files = epochFiles();
     for (Path file : files) {
-      String[] parts = text(file).split("\\R", 3);
+      String[] parts = ConfigFile.text(file).split("\\R", 3);
       if (parts.length < 3 || number(parts[0]) < 0 || number(parts[1]) < 0) {
         break;
       }
@@ -203,6 +267,13 @@ final class StoreMetadata {
     }
   }
 
+  /** Returns the epoch file and its backup, as far as they exist. */
+  List<Path> epochFiles() {
+    return Stream.of(source.epochFile(), Path.of(source.epochFile() + ".bak"))
+        .filter(Files::exists)
+        .toList();
+  }
+
   /** Returns false for the end of a log that a broker with a controller may truncate. */
   boolean isConfirmed(long position) {
     return epochs.isEmpty() || position < confirmed;
@@ -212,14 +283,6 @@ final class StoreMetadata {
   long epochAt(long position) {
     var epoch = epochs.floorEntry(position);
     return epoch == null ? 0 : epoch.getValue();
-  }
-
-  private static String text(Path file) throws IOException {
-    try (var in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8);
-    } catch (NoSuchFileException absent) {
-      return "";
-    }
   }
 
   private static Map<?, ?> map(@Nullable Object value) {

@@ -1,8 +1,14 @@
 package org.ordeal.stores;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.text.Plurals;
@@ -11,6 +17,7 @@ import org.ordeal.history.text.Plurals;
  * The result of checking one store. It has no body of a message. Immutable.
  *
  * @param messages intact records of the log
+ * @param backlogs what each consumer has not taken yet, by queue
  * @param notes sentences on what is no damage, such as what the next start repairs
  * @param unread parts of the store that were not examined
  */
@@ -18,9 +25,11 @@ public record StoreReport(
     String store,
     long messages,
     List<StoreDamage> damages,
+    List<Backlog> backlogs,
     List<String> notes,
     List<String> unread) {
   private static final int MAX_LINES = 10;
+  private static final int MAX_CONSUMERS = 30;
 
   /**
    * One kind of damage to one queue or file.
@@ -83,6 +92,7 @@ public record StoreReport(
         lines.add("    --json lists %d more.".formatted(alike.size() - MAX_LINES));
       }
     }
+    addConsumers(lines);
     if (!damages.isEmpty()) {
       lines.add("  Copy the store before you start its broker: a start may truncate the log.");
     }
@@ -91,5 +101,25 @@ public record StoreReport(
       lines.add("  not read: %s.".formatted(String.join(", ", unread)));
     }
     return lines;
+  }
+
+  /** Returns the backlogs by consumer, those that suffer first. */
+  Map<String, List<Backlog>> byConsumer() {
+    return backlogs.stream()
+        .sorted(
+            Comparator.comparing((Backlog one) -> !one.isHarmed()).thenComparing(Backlog::consumer))
+        .collect(groupingBy(Backlog::consumer, LinkedHashMap::new, toList()));
+  }
+
+  private void addConsumers(List<String> lines) {
+    Map<String, List<Backlog>> all = byConsumer();
+    all.entrySet().stream()
+        .limit(MAX_CONSUMERS)
+        .forEach(
+            one ->
+                lines.add("  %s: %s.".formatted(one.getKey(), Backlog.describe(one.getValue()))));
+    if (all.size() > MAX_CONSUMERS) {
+      lines.add("  --json lists %d more consumers.".formatted(all.size() - MAX_CONSUMERS));
+    }
   }
 }

@@ -6,13 +6,16 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.MessageRecords;
@@ -21,6 +24,7 @@ import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.stores.ApacheLog.LedgerHeader;
+import org.ordeal.stores.FileInventory.SizedPart;
 
 /**
  * One pass over the log and the queues of a store. It follows the recovery of {@code CommitLog},
@@ -30,13 +34,24 @@ import org.ordeal.stores.ApacheLog.LedgerHeader;
 final class StoreScan {
   private static final int QUEUE_BUFFERS_BYTES = 16 << 20;
   private static final int MAX_HOLES = 10_000;
+  private static final int MAX_ORPHANS = 1_000;
 
   /** The default of commitLogRecoverMaxNum. */
   private static final int MAX_RECOVERED_FILES = 10;
 
+  final StoreSource source;
   final Path root;
   final DamageTally found = new DamageTally();
-  final Map<String, QueueScan> queues = new HashMap<>();
+  final Map<String, QueueScan> queues = new LinkedHashMap<>();
+  final List<Backlog> backlogs = new ArrayList<>();
+
+  /** The names of the files below config whose loss is damage. */
+  final Set<String> lostConfigs = new TreeSet<>();
+
+  /** Topics that only the log tells of, in a store that has lost its table of topics. */
+  final Set<String> orphanTopics = new TreeSet<>();
+
+  final FileInventory inventory;
   final ApacheLog log;
   final StoreMetadata metadata;
   final boolean running;
@@ -45,46 +60,66 @@ final class StoreScan {
   long messages;
   long newestMillis;
   long lastDueMillis = -1;
+  long pendingTimers;
+  long expiredTimers;
+
+  /** True if a start could not restore the slots of all pending timers from the timer log. */
+  boolean needsWheel;
+
+  /** True if a replica has other bytes at some position, even if a start truncates them. */
+  boolean differs;
 
   /** The end of what DLedger's checkpoint calls committed. */
   long committed;
 
+  private final Topology topology;
   private final ApacheLog lookups;
-  private final NavigableMap<Long, Long> holes = new TreeMap<>();
-  private final long dispatched;
+  final NavigableMap<Long, Long> holes = new TreeMap<>();
+  final long dispatched;
   private final long recoveredFrom;
   private @Nullable LedgerHeader lastEntry;
 
   /** Reads from the files that lag to those that lead, since the broker may be running. */
-  StoreScan(Path root) throws IOException {
-    this.root = root;
-    running = isLocked(root.resolve("lock"));
-    metadata = new StoreMetadata(root, found);
-    List<Path> folders =
-        NumberedFiles.list(root.resolve("consumequeue"), "*").stream()
-            .flatMap(topic -> NumberedFiles.list(topic, "[0-9]*").stream())
-            .toList();
-    int buffer = Math.clamp(QUEUE_BUFFERS_BYTES / (folders.size() + 1), 200, 32_000);
-    for (Path folder : folders) {
-      String topic = NumberedFiles.name(folder.resolveSibling(""));
-      String name = topic + "/" + NumberedFiles.name(folder);
-      queues.put(
-          name, new QueueScan(this, topic, name, sized(new NumberedFiles(folder, buffer), false)));
-    }
+  StoreScan(StoreSource source) throws IOException {
+    this.source = source;
+    root = source.root();
+    running = Files.isRegularFile(root.resolve("lock")) && isLocked(root.resolve("lock"));
+    metadata = new StoreMetadata(source, found);
+    inventory = new FileInventory(source, found, metadata.before5, running);
+    openQueues();
     dispatched = queues.values().stream().mapToLong(queue -> queue.dispatched).max().orElse(0);
-    log = new ApacheLog(root, NumberedFiles.LARGE);
-    lookups = new ApacheLog(root, 4096);
-    if (dispatched > 0 && !Files.isDirectory(log.folder)) {
+    log = new ApacheLog(source, NumberedFiles.LARGE);
+    lookups = new ApacheLog(source, 4096);
+    if (dispatched > 0 && source.logFolders().stream().noneMatch(Files::exists)) {
       throw new UsageException(
-          "%s has queues and no commit log. If the log is elsewhere, make %s a link to it."
-              .formatted(root, log.folder));
+          "%s has queues, and no commit log in %s. If the log is elsewhere, give its folders after the store, or the broker's property file."
+              .formatted(root, source.logFolders().getFirst()));
     }
-    start = sized(log.data, log.header > 0).start();
-    if (log.header > 0) {
-      sized(new NumberedFiles(log.folder.resolveSibling("index"), 0), true);
+    inventory.check(SizedPart.LOG, List.of(log.data));
+    lookups.data.fileBytes = log.data.fileBytes;
+    Path ledger = source.ledger();
+    if (ledger != null) {
+      inventory.checkLedgerIndex(ledger);
     }
+    topology = findTopology();
+    start = log.data.start();
     end = start;
     recoveredFrom = recoveredFrom();
+    queues.values().forEach(QueueScan::findOrigin);
+  }
+
+  private void openQueues() {
+    List<Path> folders = inventory.queueFolders();
+    int buffer = Math.clamp(QUEUE_BUFFERS_BYTES / (folders.size() + 1), 200, 32_000);
+    Map<Path, NumberedFiles> files = new LinkedHashMap<>();
+    folders.forEach(folder -> files.put(folder, new NumberedFiles(List.of(folder), buffer)));
+    inventory.check(SizedPart.QUEUE, files.values());
+    files.forEach(
+        (folder, entries) -> {
+          String topic = NumberedFiles.name(folder.resolveSibling(""));
+          String name = topic + "/" + NumberedFiles.name(folder);
+          queues.put(name, new QueueScan(this, topic, name, entries));
+        });
   }
 
   private static boolean isLocked(Path file) throws IOException {
@@ -93,31 +128,6 @@ final class StoreScan {
     } catch (OverlappingFileLockException | NoSuchFileException other) {
       return other instanceof OverlappingFileLockException;
     }
-  }
-
-  /**
-   * Checks the sizes of files. From 5.1.3, a start deletes an empty last file, except one of
-   * DLedger.
-   */
-  private NumberedFiles sized(NumberedFiles all, boolean ofDledger) {
-    all.strays.forEach(file -> found.add(DamageKind.STRAY_FILE, root.relativize(file).toString()));
-    all.files.forEach(
-        (position, file) -> {
-          long size = file.toFile().length();
-          if (size == 0 && position.equals(all.files.lastKey())) {
-            if (!running && (ofDledger || metadata.before5)) {
-              found.add(DamageKind.EMPTY_FILE, root.relativize(file).toString());
-            } else if (!running) {
-              found.notes.add(
-                  root.relativize(file) + " is empty. Before 5.1.3, delete it yourself.");
-            }
-          } else if ((size == 0 || size != all.fileBytes) && Files.exists(file)) {
-            found.add(
-                DamageKind.WRONG_FILE_SIZE,
-                "%s has %d bytes, not %d".formatted(root.relativize(file), size, all.fileBytes));
-          }
-        });
-    return all;
   }
 
   /** Returns the start of the first file that the next start reads. */
@@ -219,11 +229,12 @@ final class StoreScan {
         && (queue != null ? queue.checked : metadata.hasQueueFiles(message.topic(), false))) {
       if (queue == null) {
         // No path is made from a record's content.
-        queue =
-            new QueueScan(this, message.topic(), name, new NumberedFiles(root.resolve("lock"), 0));
+        queue = new QueueScan(this, message.topic(), name, new NumberedFiles(List.of(), 0));
         queues.put(name, queue);
       }
       queue.accept(message, position);
+    } else if (queue == null && metadata.topics.isEmpty() && orphanTopics.size() < MAX_ORPHANS) {
+      orphanTopics.add(message.topic());
     }
   }
 
@@ -278,23 +289,48 @@ final class StoreScan {
     if (holes.size() < MAX_HOLES) {
       found.add(
           DamageKind.BROKEN_LOG,
-          "%s: no intact record from position %d to %d"
-              .formatted(root.relativize(log.folder), end, to));
+          "%s: no intact record from position %d to %d%s"
+              .formatted(
+                  source.nameOf(source.logFolders().getFirst()), end, to, absentFiles(end, to)));
     }
     holes.put(holes.size() < MAX_HOLES ? end : holes.lastKey(), to);
   }
 
+  private String absentFiles(long from, long to) {
+    List<String> absent = log.data.absent(from, to);
+    return absent.isEmpty() ? "" : "; absent files: " + String.join(", ", absent);
+  }
+
+  /**
+   * Takes back the damage to a log whose files may be on other disks: a broker puts them into the
+   * folders of storePathCommitLog by turns.
+   */
+  void askForOtherFolders() {
+    if (source.log().isEmpty() && log.data.alternates()) {
+      found.damages.remove(DamageKind.BROKEN_LOG);
+      found.damages.remove(DamageKind.EXPIRED_MESSAGE);
+      backlogs.clear();
+      found.unread.add("commitlog (absent files)");
+      found.notes.add(
+          "The log lacks files such as %s. Does storePathCommitLog name other folders? Then give them after the store, or give the broker's property file. If not, the files are lost."
+              .formatted(String.join(", ", log.data.absent(start, Math.max(end, dispatched)))));
+    }
+  }
+
+  /** Returns the time of the broker's last known write; 0 if there is none. */
+  long lastWriteMillis() {
+    return Math.max(newestMillis, metadata.syncedMillis);
+  }
+
   private void finish() {
-    if (messages > 0
-        && topology() == Topology.CONTROLLER
-        && NumberedFiles.list(root, "epochFile*").isEmpty()) {
+    if (messages > 0 && topology() == Topology.CONTROLLER && metadata.epochFiles().isEmpty()) {
       found.add(
           DamageKind.MISSING_EPOCHS, "No epochFileCheckpoint; add it if it is kept elsewhere");
     }
     boolean synced =
         log.header > 0
             ? lastEntry == null || lastEntry.index() < metadata.committedIndex
-            : newestMillis < metadata.syncedMillis;
+            : !metadata.crashed || newestMillis < metadata.syncedMillis;
     boolean cut = !running && dispatched > end && synced && metadata.isConfirmed(end);
     if (cut) {
       addHole(dispatched);
@@ -345,9 +381,13 @@ final class StoreScan {
 
   /** Returns the topology; files do not tell those with a fixed master apart. */
   Topology topology() {
+    return topology;
+  }
+
+  private Topology findTopology() {
     return log.header > 0
         ? Topology.DLEDGER
-        : NumberedFiles.list(root, "{epochFileCheckpoint,brokerIdentity}*").isEmpty()
+        : metadata.epochFiles().isEmpty() && NumberedFiles.list(root, "brokerIdentity*").isEmpty()
             ? Topology.ASYNC_MASTER
             : Topology.CONTROLLER;
   }

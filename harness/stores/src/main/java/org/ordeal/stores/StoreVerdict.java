@@ -25,15 +25,21 @@ import org.ordeal.stores.StoreReport.StoredAt;
 public final class StoreVerdict {
   private static final String NAME = "stores";
   private static final Set<DamageKind> OF_HISTORY =
-      Set.of(DamageKind.PROGRESS_AHEAD, DamageKind.MISSING_TOPIC, DamageKind.CLOSED_QUEUE);
+      Set.of(
+          DamageKind.PROGRESS_AHEAD,
+          DamageKind.MISSING_TOPIC,
+          DamageKind.CLOSED_QUEUE,
+          DamageKind.MISSING_GROUP,
+          DamageKind.LOST_PROGRESS,
+          DamageKind.EXPIRED_MESSAGE);
 
   private StoreVerdict() {}
 
   /**
    * Returns one anomaly for each cause in each queue or file, and all reports as details. The first
    * anomaly of a cause also has the messages that the cause has hidden or moved, in its count and
-   * its position. Offsets and topics are judged by the history: only it tells what a load has
-   * committed or deleted.
+   * its position. Offsets, topics and expiry are judged by the history: only it tells what a load
+   * has committed or deleted.
    *
    * @param groups the stores of each group, each within the directory of its node
    */
@@ -41,9 +47,12 @@ public final class StoreVerdict {
     List<StoreReport> reports = new ArrayList<>();
     try {
       for (List<Path> group : groups) {
-        reports.addAll(
-            StoreCheck.of(
-                group, false, store -> NumberedFiles.name(store.resolveSibling("")), _ -> {}));
+        List<StoreSource> sources =
+            group.stream()
+                .map(
+                    store -> StoreSource.whole(NumberedFiles.name(store.resolveSibling("")), store))
+                .toList();
+        reports.addAll(StoreCheck.of(sources, false, _ -> {}).reports());
       }
     } catch (IOException | UsageException unread) {
       return CheckResult.unknown(NAME, "A store could not be read: " + unread.getMessage());

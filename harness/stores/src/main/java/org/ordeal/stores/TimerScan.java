@@ -2,6 +2,7 @@ package org.ordeal.stores;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.text.Plurals;
 
@@ -20,28 +21,41 @@ final class TimerScan {
   private static final int SLOT_BYTES = 32;
   private static final int END_OF_FILE = 0xBBCCDDEE ^ (1880681586 + 8);
 
-  private TimerScan() {}
+  /** The bit of the magic number of an entry that cancels a timer. */
+  private static final int CANCELS = 1 << 2;
+
+  /** A broker saves its checkpoint at least once in this time. */
+  private static final long SAVE_MILLIS = 20_000;
+
+  private final StoreScan store;
+  private final NumberedFiles log;
+  private final ByteBuffer checkpoint;
+
+  /** The time up to which timers are delivered; 0 without a checkpoint. */
+  private final long deliveredMillis;
+
+  private long repeated;
+
+  private TimerScan(StoreScan store) {
+    this.store = store;
+    log = new NumberedFiles(List.of(store.root.resolve("timerlog")), 1_000 * ENTRY_BYTES);
+    checkpoint =
+        NumberedFiles.fill(ByteBuffer.allocate(24), store.root.resolve("config/timercheck"), 0);
+    deliveredMillis = checkpoint.getLong(0);
+  }
 
   static void check(StoreScan store) {
-    ByteBuffer checkpoint =
-        NumberedFiles.fill(ByteBuffer.allocate(24), store.root.resolve("config/timercheck"), 0);
-    long deliveredMillis = checkpoint.getLong(0);
-    NumberedFiles log = new NumberedFiles(store.root.resolve("timerlog"), 1_000 * ENTRY_BYTES);
-    long end = log.start();
-    while (end < log.end()) {
-      ByteBuffer entry = log.read(end, ENTRY_BYTES);
-      if (entry.getInt(12) == END_OF_FILE) {
-        end = Math.max(end + 1, log.endOfFile(end));
-      } else if (entry.getInt(0) == ENTRY_BYTES) {
-        if (entry.getLong(4) >= end && entry.getLong(16) + entry.getInt(24) >= deliveredMillis) {
-          store.found.add(
-              DamageKind.BROKEN_TIMERS,
-              "timerlog has a loop, which stops all timers; the log keeps their messages");
-        }
-        end += ENTRY_BYTES;
-      } else {
-        break;
-      }
+    new TimerScan(store).run();
+  }
+
+  private void run() {
+    store.inventory.check(FileInventory.SizedPart.TIMER_LOG, List.of(log));
+    long end = readLog();
+    if (repeated > 0) {
+      store.found.add(
+          DamageKind.LOST_PROGRESS,
+          "config/timercheck has no progress: the broker delivers up to %s again"
+              .formatted(Plurals.counted(repeated, "timer")));
     }
     // Without any entry, a start believes the checkpoint and does not read the timers again.
     if (end == log.start()
@@ -49,19 +63,74 @@ final class TimerScan {
         && store.lastDueMillis > deliveredMillis) {
       store.found.add(DamageKind.BROKEN_TIMERS, "timerlog is gone, and timers are pending");
     }
+    if (store.needsWheel && NumberedFiles.list(store.root, "timerwheel*").isEmpty()) {
+      store.found.add(DamageKind.BROKEN_TIMERS, "timerwheel is gone, and timers are pending");
+    }
     if (!store.running) {
-      store.metadata.progress.add(
-          new StoreMetadata.StoredProgress("config/timercheck", TOPIC, 0, checkpoint.getLong(16)));
-      checkWheel(store, end, deliveredMillis);
+      checkWheel(end);
+    }
+    store.metadata.add(new StoreMetadata.StoredProgress("timers", TOPIC, 0, nextOffset()));
+  }
+
+  /** Returns the next offset that the wheel takes from its queue. */
+  private long nextOffset() {
+    QueueScan queue = store.queues.get(TOPIC + "/0");
+    long saved = checkpoint.getLong(16);
+    if (store.running) {
+      // The checkpoint was read last, and has moved on.
+      saved = Math.min(saved, queue == null ? 0 : queue.nextOffset);
+    }
+    return deliveredMillis == 0 && queue != null && queue.checked
+        ? Math.max(saved, queue.firstOffset)
+        : saved;
+  }
+
+  /** Returns the end of the timer log. */
+  private long readLog() {
+    long end = log.start();
+    while (end < log.end()) {
+      ByteBuffer entry = log.read(end, ENTRY_BYTES);
+      if (entry.getInt(12) == END_OF_FILE) {
+        end = Math.max(end + 1, log.endOfFile(end));
+      } else if (entry.getInt(0) == ENTRY_BYTES) {
+        accept(entry, end);
+        end += ENTRY_BYTES;
+      } else {
+        break;
+      }
+    }
+    return end;
+  }
+
+  private void accept(ByteBuffer entry, long position) {
+    long dueMillis = entry.getLong(16) + entry.getInt(24);
+    boolean deleted = entry.getLong(28) < store.start;
+    if (dueMillis < deliveredMillis) {
+      return;
+    }
+    if (entry.getLong(4) >= position) {
+      store.found.add(
+          DamageKind.BROKEN_TIMERS,
+          "timerlog has a loop, which stops all timers; the log keeps their messages");
+    }
+    if (deliveredMillis == 0) {
+      // The wheel takes its whole queue again, so the queue counts its timers.
+      repeated += !deleted && dueMillis < store.newestMillis - SAVE_MILLIS ? 1 : 0;
+    } else if ((entry.getInt(12) & CANCELS) == 0) {
+      store.expiredTimers += deleted ? 1 : 0;
+      store.pendingTimers += deleted ? 0 : 1;
+      store.needsWheel |= log.endOfFile(position) <= checkpoint.getLong(8) - log.fileBytes;
     }
   }
 
   /** A start corrects only the slots of which the timer log still has an entry. */
-  private static void checkWheel(StoreScan store, long logEnd, long deliveredMillis) {
+  private void checkWheel(long logEnd) {
     Path wheel = store.root.resolve("timerwheel");
     ByteBuffer slots = ByteBuffer.allocate(2_048 * SLOT_BYTES);
     long timers = 0;
-    for (long from = 0; from < wheel.toFile().length(); from += slots.capacity()) {
+    for (long from = 0;
+        from < Math.min(wheel.toFile().length(), FileInventory.WHEEL_BYTES);
+        from += slots.capacity()) {
       NumberedFiles.fill(slots.clear(), wheel, from);
       for (int at = 0; at < slots.limit(); at += SLOT_BYTES) {
         if (slots.getLong(at) >= deliveredMillis / 1_000 && slots.getLong(at + 8) >= logEnd) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -37,7 +38,8 @@ class StoreCheckTest {
 
   private static List<StoreReport> reports(WrittenStore... stores) throws IOException {
     return StoreCheck.of(
-        Stream.of(stores).map(one -> one.root).toList(), true, Path::toString, _ -> {});
+            Stream.of(stores).map(one -> StoreSource.of(one.root, "")).toList(), true, _ -> {})
+        .reports();
   }
 
   private static List<StoreDamage> damages(WrittenStore... stores) throws IOException {
@@ -82,11 +84,14 @@ class StoreCheckTest {
                 "config/consumerOffset.json",
                 "{\"offsetTable\":{\"T@G\":{0:30,1:%d}}}".formatted(offset));
     Files.delete(store.logFile(0));
-    assertThat(reports(store, sent("n1", 60)).getFirst().notes()).hasSize(offset < 30 ? 1 : 0);
+    assertThat(damages(store, sent("n1", 60)))
+        .hasSize(offset < 30 ? 1 : 0)
+        .allMatch(one -> one.subject().matches("group G: 4 messages of T/1 .* still in .*n1"));
     store.text("config/topics.json", WrittenStore.TOPICS.replace("{}", "{\"readQueueNums\":2}"));
-    assertThat(counts(store)).isEmpty();
+    assertThat(counts(store)).doesNotContain("closed-queue 0");
     store.text("config/topics.json", WrittenStore.TOPICS.replace("{}", "{\"readQueueNums\":1}"));
-    assertThat(counts(store)).isEqualTo(offset < 30 ? List.of("closed-queue 0") : List.of());
+    assertThat(counts(store))
+        .isEqualTo(offset < 30 ? List.of("closed-queue 0", "expired-message 0") : List.of());
   }
 
   @ParameterizedTest
@@ -125,7 +130,7 @@ class StoreCheckTest {
                 "config/consumerOffset.json",
                 "{\"offsetTable\":{\"RMQ_SYS_A@G\":{0:9},\"T@G\":{0:9}}}");
     assertThat(damages(store))
-        .map(one -> one.subject().contains("T@G"))
+        .map(one -> one.subject().contains("of T/0"))
         .containsExactly(true, false);
   }
 
@@ -181,6 +186,21 @@ class StoreCheckTest {
     WrittenStore store = sound("n0", dledger);
     Files.createFile(store.logFile((int) store.end / WrittenStore.FILE_BYTES + 1));
     assertThat(counts(store)).isEqualTo(dledger ? List.of("empty-file 0") : List.of());
+  }
+
+  @Test
+  void shouldMissTheEndOfALogAfterACleanShutdownWhateverTheCheckpointSays() throws IOException {
+    WrittenStore store = sound("n0", false).send(1, true);
+    store.overwrite(store.positions.getLast(), new byte[100]);
+    assertThat(counts(store)).containsExactly("broken-log 0", "broken-log 1");
+    assertThat(counts(store.text("abort", ""))).isEmpty();
+  }
+
+  @Test
+  void shouldMissAFileInTheMiddleOfAQueueAfterACrash() throws IOException {
+    WrittenStore store = sound("n0", false).text("abort", "").text("checkpoint", "");
+    Files.delete(store.root.resolve("consumequeue/T/0/00000000000000000200"));
+    assertThat(counts(store)).containsExactly("hidden-message 10");
   }
 
   @Test
@@ -331,12 +351,24 @@ class StoreCheckTest {
   @Test
   void shouldFindTimersThatLoopOrLackTheirEntries() throws IOException {
     WrittenStore store = sound("n0", false);
-    Files.write(
-        store.root.resolve("timerwheel"), ByteBuffer.allocate(32).putLong(9).putInt(24, 1).array());
+    Path wheel = store.root.resolve("timerwheel");
+    Files.write(wheel, ByteBuffer.allocate(32).putLong(9).putInt(24, 1).array());
+    assertThat(counts(store)).contains("wrong-file-size 0");
+    try (RandomAccessFile out = new RandomAccessFile(wheel.toFile(), "rw")) {
+      out.setLength(FileInventory.WHEEL_BYTES);
+    }
     assertThat(counts(store)).containsExactly("broken-timers 0");
-    store.write("timerlog", 520, 0, ByteBuffer.allocate(12).putInt(52).putLong(-1).array());
+    store.write(
+        "timerlog",
+        520,
+        0,
+        ByteBuffer.allocate(24).putInt(52).putLong(-1).putLong(16, 1L << 40).array());
     assertThat(counts(store)).isEmpty();
-    store.write("timerlog", 520, 52, ByteBuffer.allocate(12).putInt(52).putLong(52).array());
+    store.write(
+        "timerlog",
+        520,
+        52,
+        ByteBuffer.allocate(24).putInt(52).putLong(52).putLong(16, 1L << 40).array());
     assertThat(counts(store)).containsExactly("broken-timers 0");
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreFuzzer {
   private static @Nullable StoreFuzzer shared;
 
-  private final List<Path> stores = new ArrayList<>();
+  private final List<StoreSource> stores = new ArrayList<>();
   private final List<Path> files;
 
   StoreFuzzer(Path directory) throws IOException {
@@ -31,7 +31,7 @@ public final class StoreFuzzer {
       store.text("config/delayOffset.json", "{\"offsetTable\":{1:0}}");
       store.text("config/timercheck", "\0".repeat(24)).text("timerwheel", "\0".repeat(64));
       store.write("timerlog", 200, 0, ByteBuffer.allocate(12).putInt(52).putLong(-1).array());
-      stores.add(store.root);
+      stores.add(StoreSource.of(store.root, ""));
     }
     try (Stream<Path> all = Files.walk(directory)) {
       files = all.filter(Files::isRegularFile).sorted().toList();
@@ -57,8 +57,8 @@ public final class StoreFuzzer {
         out.setLength(bytes.length == 0 ? out.getFilePointer() : out.length());
       }
     }
-    List<StoreReport> reports = StoreCheck.of(stores, false, Path::toString, _ -> {});
-    StoreCheck.of(stores.subList(0, 2), true, Path::toString, _ -> {});
+    List<StoreReport> reports = StoreCheck.of(stores, false, _ -> {}).reports();
+    StoreCheck.of(stores.subList(0, 2), true, _ -> {});
     reports.forEach(StoreReport::lines);
     for (var file : sound.entrySet()) {
       Files.write(file.getKey(), file.getValue());

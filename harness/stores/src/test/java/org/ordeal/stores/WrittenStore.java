@@ -19,6 +19,8 @@ final class WrittenStore {
   static final String TOPICS =
       "{\"dataVersion\":{\"stateVersion\":0},\"topicConfigTable\":{\"T\":{}}}";
 
+  static final String NO_OFFSETS = "{\"offsetTable\":{}}";
+
   final Path root;
   final String log;
   final List<Long> positions = new ArrayList<>();
@@ -33,7 +35,7 @@ final class WrittenStore {
     log = dledger ? "dledger-n0/data" : "commitlog";
     header = dledger ? 48 : 0;
     Files.createDirectories(root.resolve(log));
-    text("config/topics.json", TOPICS);
+    text("config/topics.json", TOPICS).text("config/consumerOffset.json", NO_OFFSETS);
   }
 
   static ByteBuffer record(int queue, long offset, long position, long number, byte[] body) {

@@ -7,14 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.cli.console.Subcommand;
-import org.ordeal.cluster.Systems;
+import org.ordeal.cli.options.ReleaseOption;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.failure.ExitCode;
-import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
@@ -53,7 +52,7 @@ public final class LintCommand extends Subcommand {
   public Integer call() {
     PrintWriter out = out();
     boolean valid = true;
-    List<LintReport> reports = new Lint(version()).check(files);
+    List<LintReport> reports = new Lint(ReleaseOption.version(system)).check(files);
     for (LintReport report : reports) {
       List<String> named =
           reports.size() == 1 ? files.stream().map(Path::toString).toList() : report.sources();
@@ -94,16 +93,6 @@ public final class LintCommand extends Subcommand {
   /** Returns the name of a file as a word of a command that can be pasted. */
   private static String argument(String file) {
     return file.equals("-") || file.startsWith("/dev/") ? "FILE" : ShellWords.quoted(file);
-  }
-
-  private String version() {
-    String release = system.isEmpty() ? "" : Systems.traits(system).release();
-    if (system.isEmpty() || !release.isEmpty()) {
-      return release;
-    }
-    throw new UsageException(
-        "--system names a version of Apache RocketMQ here, such as rocketmq:5.1.0, not '%s'."
-            .formatted(system));
   }
 
   private static String count(List<LintIssue> issues, Severity severity) {

@@ -1,0 +1,5 @@
+/** The part of {@code ordeal check} that checks the stores of brokers. */
+@NullMarked
+package org.ordeal.cli.stores;
+
+import org.jspecify.annotations.NullMarked;
