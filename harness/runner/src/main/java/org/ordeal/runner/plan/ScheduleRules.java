@@ -62,6 +62,9 @@ final class ScheduleRules {
             "The schedule starts %s after fault %d, and it has only faults 0 to %d."
                 .formatted(name, next.number(), entries.size() - 1));
       }
+      if (next.number() < position) {
+        return; // The rest of the chain was followed from that fault.
+      }
       boolean later = next.number() > position;
       next = entries.get(next.number()).when();
       // A fault with an inferred event waits for all faults before it.

@@ -1,5 +1,7 @@
 package org.ordeal.runner.plan;
 
+import java.util.HashSet;
+import java.util.Set;
 import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
 
 import java.util.ArrayList;
@@ -49,8 +51,9 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
     List<Entry> faults = schedule.faults();
     List<FaultRound> rounds = new ArrayList<>();
     int first = 0;
+    Set<Integer> begins = starts.isEmpty() ? naturalStarts(faults) : Set.copyOf(starts);
     for (int i = 1; i <= faults.size(); i++) {
-      if (i == faults.size() || (starts.isEmpty() ? startsRound(faults, i) : starts.contains(i))) {
+      if (i == faults.size() || begins.contains(i)) {
         rounds.add(new FaultRound(faults.subList(first, i)).renumbered(-first));
         first = i;
       }
@@ -64,12 +67,26 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
     return timetable;
   }
 
-  private static boolean startsRound(List<Entry> faults, int start) {
-    long free = new FaultRound(faults.subList(0, start)).endMillis() + MIN_GAP_MILLIS;
-    Predicate<Entry> joinsEarlier =
-        fault -> fault.when() != null && joins(fault.when()) && fault.when().number() < start;
-    return !faults.get(start).target().isRelative()
-        && faults.stream().skip(start).noneMatch(joinsEarlier.or(f -> f.atMillis() < free));
+  /** Returns the positions from which on no fault overlaps an earlier fault, or joins one. */
+  private static Set<Integer> naturalStarts(List<Entry> faults) {
+    long[] endBefore = new long[faults.size() + 1];
+    for (int i = 0; i < faults.size(); i++) {
+      endBefore[i + 1] = Math.max(endBefore[i], faults.get(i).endMillis());
+    }
+    Set<Integer> starts = new HashSet<>();
+    long earliestMillis = Long.MAX_VALUE;
+    int earliestJoined = Integer.MAX_VALUE;
+    for (int i = faults.size() - 1; i > 0; i--) {
+      Entry fault = faults.get(i);
+      earliestMillis = Math.min(earliestMillis, fault.atMillis());
+      if (fault.when() != null && joins(fault.when())) {
+        earliestJoined = Math.min(earliestJoined, fault.when().number());
+      }
+      if (!fault.target().isRelative() && earliestJoined >= i && earliestMillis >= endBefore[i] + MIN_GAP_MILLIS) {
+        starts.add(i);
+      }
+    }
+    return starts;
   }
 
   /** Returns whether a fault begins under another, or in the recovery from it. */
@@ -114,9 +131,13 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
 
   /** Returns the position of each round's first step in {@link #schedule}. */
   public List<Integer> starts() {
-    return IntStream.range(0, rounds.size())
-        .mapToObj(i -> rounds.stream().limit(i).mapToInt(round -> round.steps().size()).sum())
-        .toList();
+    List<Integer> starts = new ArrayList<>();
+    int position = 0;
+    for (FaultRound round : rounds) {
+      starts.add(position);
+      position += round.steps().size();
+    }
+    return List.copyOf(starts);
   }
 
   /** Returns whether a run keeps all times, and so has no verdict before its end. */

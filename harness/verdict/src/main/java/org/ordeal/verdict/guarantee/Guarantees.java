@@ -1,5 +1,6 @@
 package org.ordeal.verdict.guarantee;
 
+import org.jspecify.annotations.Nullable;
 import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
@@ -53,6 +54,9 @@ public final class Guarantees {
 
   /** Gives, for the end of a fault, the time of the recovery from it; both in milliseconds. */
   private LongUnaryOperator recovery = end -> end + TOGETHER_MILLIS;
+
+  /** The faults that take data, each from its start to the recovery from it; made when needed. */
+  private @Nullable Intervals<Schedule.Entry> forgetful;
 
   private Guarantees(
       Configuration configuration, List<Schedule.Entry> faults, List<List<String>> groups) {
@@ -216,11 +220,21 @@ public final class Guarantees {
     // What another has synced is safe from its power loss, but not from the loss of its disk.
     boolean lost = impactOf(fault) == FaultImpact.DISK_LOST;
     return most(
-        faults.stream()
-            .filter(other -> forgets(other) && together(fault, other, recovery))
+        forgetful().overlapping(fault.atMillis(), recoveredMillis(fault)).stream()
             .filter(other -> !lost || impactOf(other) == FaultImpact.DISK_LOST)
             .toList(),
         true);
+  }
+
+  private Intervals<Schedule.Entry> forgetful() {
+    if (forgetful == null) {
+      forgetful = new Intervals<>(faults.stream().filter(this::forgets).toList(), Schedule.Entry::atMillis, this::recoveredMillis);
+    }
+    return forgetful;
+  }
+
+  private long recoveredMillis(Schedule.Entry fault) {
+    return recovery.applyAsLong(fault.atMillis() + fault.durationMillis());
   }
 
   private boolean forgets(Schedule.Entry fault) {
@@ -265,13 +279,7 @@ public final class Guarantees {
 
   /** Returns whether two planned faults are so near each other that they count as one. */
   public static boolean together(Schedule.Entry one, Schedule.Entry other) {
-    return together(one, other, end -> end + TOGETHER_MILLIS);
-  }
-
-  private static boolean together(
-      Schedule.Entry one, Schedule.Entry other, LongUnaryOperator recovery) {
-    return one.atMillis() <= recovery.applyAsLong(other.atMillis() + other.durationMillis())
-        && other.atMillis() <= recovery.applyAsLong(one.atMillis() + one.durationMillis());
+    return one.atMillis() <= other.endMillis() + TOGETHER_MILLIS && other.atMillis() <= one.endMillis() + TOGETHER_MILLIS;
   }
 
   private static Guarantee guarantee(
