@@ -2,8 +2,13 @@ package org.ordeal.history;
 
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.StreamSupport;
 
 /**
  * The operations of one history, from first to last, once. Not thread-safe.
@@ -30,5 +35,14 @@ public interface OperationStream extends Iterator<Operation>, AutoCloseable {
   /** Returns these lines, each changed. Closing the result closes this stream. */
   default OperationStream map(UnaryOperator<Operation> mapping) {
     return new MappedLines(this, mapping, this::truncated, this::close);
+  }
+
+  /** Returns these lines, each replaced by any number of lines. Closing it closes this stream. */
+  default OperationStream flatMap(Function<Operation, List<Operation>> mapping) {
+    Iterator<Operation> replaced =
+        StreamSupport.stream(Spliterators.spliteratorUnknownSize(this, Spliterator.ORDERED), false)
+            .flatMap(line -> mapping.apply(line).stream())
+            .iterator();
+    return new MappedLines(replaced, line -> line, this::truncated, this::close);
   }
 }

@@ -81,7 +81,9 @@ public record Knossos(ClassLoader loader, IFn program) {
                 model   (case model
                           "register"        (knossos.model/register initial)
                           "cas-register"    (knossos.model/cas-register initial)
-                          "log"             (Log. (if (number? initial) initial 0) []))
+                          "log"             (Log. (if (number? initial) initial 0) [])
+                          "fifo-queue"      (knossos.model/fifo-queue)
+                          "unordered-queue" (knossos.model/unordered-queue))
                 history (knossos.history/parse-ops (clojure.edn/read-string history))
                 result  (knossos.competition/analysis model history {:time-limit limit})]
             (str (pr-str (:valid? result)) " " (pr-str (:index (:op result)))
@@ -219,9 +221,9 @@ public record Knossos(ClassLoader loader, IFn program) {
     if (left.toMillis() <= 0) {
       return new KnossosAnswer(Verdict.UNKNOWN, "the time budget is used up");
     }
-    if (model.equals("cas-register-strict")) {
-      return new KnossosAnswer(
-          Verdict.UNKNOWN, "Knossos ignores every failed operation, so it has no model " + model);
+    String inexpressible = inexpressible(operations, model);
+    if (inexpressible != null) {
+      return new KnossosAnswer(Verdict.UNKNOWN, inexpressible);
     }
     String history = edn(operations, model);
     String first = CanonicalText.of(initial);
@@ -257,6 +259,30 @@ public record Knossos(ClassLoader loader, IFn program) {
     };
   }
 
+  /** Returns why Knossos cannot express a history, or null. */
+  private static @Nullable String inexpressible(List<Operation> operations, String model) {
+    if (model.equals("cas-register-strict")) {
+      return "Knossos ignores every failed operation, so it has no model " + model;
+    }
+    if (!model.endsWith("queue")) {
+      return null;
+    }
+    int open = 0;
+    for (Operation operation : operations) {
+      if (!operation.f().equals("dequeue")) {
+        continue;
+      }
+      open += operation.type() == OperationType.INVOKE ? 1 : -1;
+      if (operation.type() == OperationType.OK && operation.value() == null) {
+        return "the queues of Knossos have no dequeue that finds them empty";
+      }
+      if (operation.type() == OperationType.INFO) {
+        return "the queues of Knossos have no dequeue of unknown outcome";
+      }
+    }
+    return open > 0 ? "the queues of Knossos have no dequeue of unknown outcome" : null;
+  }
+
   /**
    * Returns the operations as one EDN vector. Knossos takes nil for "any value", so that stands
    * only for the result that a read does not have yet; null is a symbol. The value of an operation
@@ -273,7 +299,7 @@ public record Knossos(ClassLoader loader, IFn program) {
       String argument = CanonicalText.of(arguments.get(operation.process()));
       String result =
           operation.type() == OperationType.OK ? CanonicalText.of(operation.value()) : "nil";
-      String value = f.equals("read") ? result : argument;
+      String value = f.equals("read") || f.equals("dequeue") ? result : argument;
       if (model.equals("log")) {
         value = "[" + argument + " " + result + "]";
       }

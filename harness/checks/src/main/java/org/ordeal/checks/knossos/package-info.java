@@ -6,9 +6,10 @@
  * run time through {@code clojure.java.api.Clojure}, from the class path (Maven profile {@code
  * knossos}) or from a folder, and says how to get it where it is absent.
  *
- * <p>Models are mapped where both sides mean the same: {@code log}, {@code register} and {@code
- * cas-register}. Its registers take a read of {@code nil} for a read of anything, so {@code null}
- * is written as a value of its own.
+ * <p>Models are mapped where both sides mean the same: {@code log}, {@code register}, {@code
+ * cas-register}, and the two queues as long as no dequeue found them empty or never completed,
+ * which Knossos cannot express. Its registers take a read of {@code nil} for a read of anything, so
+ * {@code null} is written as a value of its own.
  */
 @NullMarked
 package org.ordeal.checks.knossos;

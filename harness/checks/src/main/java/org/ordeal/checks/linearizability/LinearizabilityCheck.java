@@ -363,6 +363,20 @@ public class LinearizabilityCheck implements HistoryCheck {
     }
   }
 
+  /** A queue in order of age. */
+  public static final class FifoQueue extends LinearizabilityCheck {
+    public FifoQueue() {
+      super("fifo-queue");
+    }
+  }
+
+  /** A queue without order. */
+  public static final class UnorderedQueue extends LinearizabilityCheck {
+    public UnorderedQueue() {
+      super("unordered-queue");
+    }
+  }
+
   /**
    * A log with offsets. In a run, a queue that is linearizable but for its {@link StaleReads} says
    * so.

@@ -2,10 +2,7 @@ package org.ordeal.checks.linearizability;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
@@ -128,53 +125,22 @@ final class LogModel extends ObjectModel {
 
   @Override
   public Automaton automaton(Partition partition, RemainingBudget limits) {
-    return new LogStates(partition.values, limits);
+    return new NumberingAutomaton<List<Integer>>(
+        List.of(), LogModel::step, log -> show(log, partition.values), limits);
   }
 
-  /** The contents that a log can have, numbered as they are met. */
-  private static final class LogStates implements Automaton {
-    private static final long BYTES_PER_STATE = 400;
-
-    private final List<List<Integer>> states = new ArrayList<>(List.of(List.of()));
-    private final Map<List<Integer>, Integer> numbers = new HashMap<>();
-    private final ValueTable values;
-    private final RemainingBudget limits;
-
-    LogStates(ValueTable values, RemainingBudget limits) {
-      this.values = values;
-      this.limits = limits;
+  private static List<List<Integer>> step(List<Integer> log, ModelInput kind) {
+    if (!fits(log, kind)) {
+      return List.of();
     }
+    return List.of(
+        kind.f() == APPEND ? Stream.concat(log.stream(), Stream.of(kind.a())).toList() : log);
+  }
 
-    @Override
-    public int initial() {
-      return 0;
-    }
-
-    @Override
-    public int next(int state, ModelInput kind, int n) {
-      List<Integer> log = states.get(state);
-      if (n > 0 || !fits(log, kind)) {
-        return NONE;
-      }
-      return kind.f() == APPEND
-          ? numbers.computeIfAbsent(
-              Stream.concat(log.stream(), Stream.of(kind.a())).toList(), this::add)
-          : state;
-    }
-
-    private int add(List<Integer> log) {
-      limits.take(BYTES_PER_STATE + (long) Integer.BYTES * log.size());
-      states.add(log);
-      return states.size() - 1;
-    }
-
-    @Override
-    public String show(int state) {
-      List<Integer> log = states.get(state);
-      var last = log.stream().skip(Math.max(0, log.size() - MAX_SHOWN)).map(values::show);
-      return "the log has %s entries".formatted(log.size())
-          + (log.isEmpty() ? "" : ", the last of them " + last.collect(joining(", ")));
-    }
+  private static String show(List<Integer> log, ValueTable values) {
+    var last = log.stream().skip(Math.max(0, log.size() - MAX_SHOWN)).map(values::show);
+    return "the log has %s entries".formatted(log.size())
+        + (log.isEmpty() ? "" : ", the last of them " + last.collect(joining(", ")));
   }
 
   private static boolean fits(List<Integer> log, ModelInput kind) {

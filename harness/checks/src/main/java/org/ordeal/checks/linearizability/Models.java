@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 
-/** The models by name: registers and logs. */
+/** The models by name: registers, logs and queues. */
 public final class Models {
 
   /** By name: makes the model from that name and an initial value. */
@@ -17,7 +17,9 @@ public final class Models {
           "register", (name, first) -> new RegisterModel(name, false, false, first),
           "cas-register", (name, first) -> new RegisterModel(name, true, false, first),
           "cas-register-strict", (name, first) -> new RegisterModel(name, true, true, first),
-          "log", (name, first) -> new LogModel(base(first)));
+          "log", (name, first) -> new LogModel(base(first)),
+          "fifo-queue", (name, first) -> withoutInitial(new QueueModel(name, true), first),
+          "unordered-queue", (name, first) -> withoutInitial(new QueueModel(name, false), first));
 
   private Models() {}
 
@@ -58,5 +60,12 @@ public final class Models {
     }
     throw new IllegalArgumentException(
         "the initial value of a log is the offset at which it begins, not " + initial);
+  }
+
+  private static ObjectModel withoutInitial(ObjectModel model, @Nullable Object initial) {
+    if (initial != null) {
+      throw new IllegalArgumentException("model " + model.name() + " takes no initial value");
+    }
+    return model;
   }
 }

@@ -11,10 +11,12 @@
  * <ul>
  *   <li>{@code fail}: it certainly had no effect, and is left out. Only under {@code
  *       cas-register-strict} does a failed cas say something: that the value differed at some
- *       moment of its run.
+ *       moment of its run. A failed dequeue does not say that the queue was empty.
  *   <li>{@code info}, or no completion: it takes effect at one moment after its invocation, however
  *       late, or never. What only observes (read, max-offset) then says nothing. A cas takes effect
- *       only where it meets its {@code from}; an append gets whatever offset is the next.
+ *       only where it meets its {@code from}; a dequeue removes some value, nobody knows which; an
+ *       append gets whatever offset is the next.
+ *   <li>A dequeue that completed with {@code null} found the queue empty at some moment of its run.
  *   <li>A read of a log that completed with {@code [offset, null]} found the log no longer than
  *       {@code offset} at some moment of its run. A log has no gaps: an offset that was never shown
  *       by a completed append must have been filled by one that never completed.
@@ -24,6 +26,7 @@
  *
  * {@link org.ordeal.checks.linearizability.search.FrontierEngine} decides any model. Where values
  * are unique there are faster ways: {@link org.ordeal.checks.linearizability.RegisterZones}, {@link
+ * org.ordeal.checks.linearizability.QueueSweep}, {@link
  * org.ordeal.checks.linearizability.LogSweep}; each says in its documentation where it comes from
  * and returns nothing where it does not apply. All of them work on a {@link
  * org.ordeal.checks.linearizability.search.Partition}: the operations on one object as columns of

@@ -154,13 +154,23 @@ class KnossosTest {
   }
 
   @Test
+  void shouldFindAQueueOutOfOrder() throws IOException {
+    for (long value = 1; value <= 2; value++) {
+      add(0, OperationType.INVOKE, "enqueue", "m" + value);
+      add(0, OperationType.OK, "enqueue", "m" + value);
+    }
+    add(0, OperationType.INVOKE, "dequeue", null);
+    add(0, OperationType.OK, "dequeue", "m2");
+    assertThat(verdict("fifo-queue")).isEqualTo(Verdict.FAIL);
+    assertThat(verdict("unordered-queue")).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
   void shouldSayWhatKnossosCannotExpress() throws IOException {
-    add(0, OperationType.INVOKE, "read", null);
-    add(0, OperationType.OK, "read", null);
+    add(0, OperationType.INVOKE, "dequeue", null);
+    add(0, OperationType.OK, "dequeue", null);
     assertThat(
-            knossos()
-                .check(HistorySource.of("test", history), "cas-register-strict", null, BUDGET)
-                .reason())
-        .contains("ignores every failed operation");
+            knossos().check(HistorySource.of("test", history), "fifo-queue", null, BUDGET).reason())
+        .contains("no dequeue that finds them empty");
   }
 }

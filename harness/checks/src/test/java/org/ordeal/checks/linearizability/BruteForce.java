@@ -79,7 +79,7 @@ final class BruteForce {
         }
       }
     }
-    return search(0, model.equals("log") ? List.of() : "null");
+    return search(0, model.endsWith("queue") || model.equals("log") ? List.of() : "null");
   }
 
   private boolean search(long done, Object state) {
@@ -130,7 +130,8 @@ final class BruteForce {
       case "append" -> append(state, Objects.requireNonNull(argument), known, result);
       case "max-offset" ->
           when(!known || Objects.equals(result, (long) ((List<?>) state).size()), state);
-      default -> throw new IllegalArgumentException(op.invocation.f());
+      case "enqueue" -> List.of(with((List<?>) state, Objects.requireNonNull(argument)));
+      default -> dequeue((List<?>) state, known, result);
     };
   }
 
@@ -158,5 +159,21 @@ final class BruteForce {
     answer.add(offset);
     answer.add(offset < log.size() ? log.get((int) offset) : null);
     return answer;
+  }
+
+  private List<Object> dequeue(List<?> queue, boolean known, @Nullable Object result) {
+    if (known && result == null) {
+      return when(queue.isEmpty(), queue);
+    }
+    List<Object> next = new ArrayList<>();
+    int choices = model.equals("fifo-queue") ? Math.min(1, queue.size()) : queue.size();
+    for (int i = 0; i < choices; i++) {
+      if (!known || queue.get(i).equals(result)) {
+        List<Object> rest = new ArrayList<>(queue);
+        rest.remove(i);
+        next.add(rest);
+      }
+    }
+    return next;
   }
 }

@@ -141,6 +141,16 @@ class EnginesAgreeTest {
   }
 
   @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
+  void shouldAgreeOnFifoQueues(@ForAll long seed) {
+    agree("fifo-queue", seed);
+  }
+
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
+  void shouldAgreeOnUnorderedQueues(@ForAll long seed) {
+    agree("unordered-queue", seed);
+  }
+
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnLogs(@ForAll long seed) {
     agree("log", seed);
   }

@@ -44,24 +44,29 @@ class KnownVerdictsTest {
   void shouldSayUnknownWithinItsBudgetWhereAHistoryWouldExplode() throws IOException {
     CheckBudget budget = new CheckBudget(Duration.ofSeconds(20), 4L << 20);
 
-    CheckResult result =
-        new LinearizabilityCheck("register").check(HistorySource.of("writes", exploding()), budget);
-    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(result.reason()).contains("budget");
-    assertThat(result.seconds()).isLessThan(60);
+    CheckResult queue =
+        new LinearizabilityCheck("fifo-queue")
+            .check(HistorySource.of("queue", explodingQueue()), budget);
+    assertThat(queue.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(queue.reason()).contains("budget");
+    assertThat(queue.seconds()).isLessThan(60);
   }
 
-  /** Values that are not unique, all written at once: 2^30 subsets, and none that ends well. */
-  private static List<Operation> exploding() {
+  /** Values that are not unique, all enqueued at once: 30! orders, and none that ends well. */
+  private static List<Operation> explodingQueue() {
     List<Operation> operations = new ArrayList<>();
-    for (OperationType type : List.of(OperationType.INVOKE, OperationType.OK)) {
-      for (int process = 0; process <= 30; process++) {
-        operations.add(operation(operations, process, type, "write", "v" + process % 30));
-      }
+    for (int process = 0; process < 30; process++) {
+      operations.add(
+          operation(operations, process, OperationType.INVOKE, "enqueue", "v" + process));
     }
-    for (int value = 0; value < 30; value++) {
-      operations.add(operation(operations, 50, OperationType.INVOKE, "read", null));
-      operations.add(operation(operations, 50, OperationType.OK, "read", "v" + value));
+    operations.add(operation(operations, 40, OperationType.INVOKE, "enqueue", "v0"));
+    operations.add(operation(operations, 40, OperationType.OK, "enqueue", "v0"));
+    for (int process = 0; process < 30; process++) {
+      operations.add(operation(operations, process, OperationType.OK, "enqueue", "v" + process));
+    }
+    for (String value : List.of("v7", "v0", "v0", "v7")) {
+      operations.add(operation(operations, 50, OperationType.INVOKE, "dequeue", null));
+      operations.add(operation(operations, 50, OperationType.OK, "dequeue", value));
     }
     return operations;
   }

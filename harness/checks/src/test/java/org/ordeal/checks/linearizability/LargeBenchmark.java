@@ -29,6 +29,8 @@ final class LargeBenchmark {
       return;
     }
     for (int round = 0; round < 3; round++) {
+      time("fifo-queue", 10, 0, 0, 100_000);
+      time("fifo-queue", 10, 0, 0, 1_000_000);
       time("log", 10, 0, 0, 1_000_000);
       time("register", 10, 5, 0, 100_000);
       time("register", 10, 0, 0, 100_000);

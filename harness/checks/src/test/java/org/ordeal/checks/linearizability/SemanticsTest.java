@@ -110,6 +110,7 @@ class SemanticsTest {
   @Test
   void shouldLeaveOutWhatCertainlyFailed() {
     fails("register", "0 invoke write 1\n0 fail write 1\n1 invoke read\n1 ok read 1");
+    passes("fifo-queue", "0 invoke dequeue\n0 fail dequeue\n0 invoke enqueue a\n0 ok enqueue a");
     fails("log", "0 invoke append a\n0 fail append a\n1 invoke read 0,nil\n1 ok read 0,a");
   }
 
@@ -118,6 +119,32 @@ class SemanticsTest {
     String refused = "0 invoke write 1\n0 ok write 1\n0 invoke cas 1,2\n0 fail cas 1,2";
     passes("cas-register", refused);
     fails("cas-register-strict", refused);
+  }
+
+  @Test
+  void shouldHoldAnEmptyDequeueToAnEmptyQueue() {
+    String added = "0 invoke enqueue a\n0 ok enqueue a\n";
+    fails("fifo-queue", added + "1 invoke dequeue\n1 ok dequeue nil");
+    fails("unordered-queue", added + "1 invoke dequeue\n1 ok dequeue nil");
+    passes(
+        "fifo-queue",
+        "2 invoke dequeue\n" + added + "1 invoke dequeue\n2 info dequeue\n1 ok dequeue nil");
+  }
+
+  @Test
+  void shouldLetACrashedDequeueTakeAValueAway() {
+    String lost =
+        """
+        0 invoke enqueue a
+        0 ok enqueue a
+        0 invoke enqueue b
+        0 ok enqueue b
+        """;
+    fails("fifo-queue", lost + "1 invoke dequeue\n1 ok dequeue b");
+    passes(
+        "fifo-queue", lost + "2 invoke dequeue\n2 info dequeue\n1 invoke dequeue\n1 ok dequeue b");
+    fails(
+        "fifo-queue", lost + "1 invoke dequeue\n1 ok dequeue b\n2 invoke dequeue\n2 info dequeue");
   }
 
   @Test
@@ -170,7 +197,8 @@ class SemanticsTest {
 
   @Test
   void shouldBeFoundByName() {
-    assertThat(HistoryChecks.byName()).containsKeys("linearizable-log", "linearizable-register");
-    assertThat(Models.names()).contains("cas-register", "log");
+    assertThat(HistoryChecks.byName())
+        .containsKeys("linearizable-log", "linearizable-register", "linearizable-fifo-queue");
+    assertThat(Models.names()).contains("cas-register", "fifo-queue", "log");
   }
 }

@@ -155,7 +155,7 @@ final class Simulation {
                   ? new Pending(
                       "read", Arrays.asList((long) random.nextInt(items.size() + 2), null))
                   : new Pending("max-offset", null);
-      default -> throw new IllegalArgumentException(model);
+      default -> dice < 3 ? new Pending("enqueue", value()) : new Pending("dequeue", null);
     };
   }
 
@@ -190,7 +190,12 @@ final class Simulation {
         items.add(pending.argument);
       }
       case "max-offset" -> pending.result = (long) items.size();
-      default -> throw new IllegalArgumentException(pending.f);
+      case "enqueue" -> items.add(Objects.requireNonNull(pending.argument));
+      default ->
+          pending.result =
+              items.isEmpty()
+                  ? null
+                  : items.remove(model.equals("fifo-queue") ? 0 : random.nextInt(items.size()));
     }
   }
 
@@ -219,6 +224,7 @@ final class Simulation {
     if (a.type() == OperationType.OK
         && b.type() == OperationType.OK
         && a.f().equals(b.f())
+        && !a.f().equals("enqueue")
         && !a.f().equals("write")) {
       history.set(one, withValue(a, b.value()));
       history.set(other, withValue(b, a.value()));

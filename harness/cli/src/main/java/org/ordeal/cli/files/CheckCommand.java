@@ -76,7 +76,8 @@ public final class CheckCommand extends Subcommand {
       paramLabel = "M",
       description =
           "register, cas-register, cas-register-strict (a failed cas says that the value differed),"
-              + " or log. Not needed for a run.")
+              + " fifo-queue, unordered-queue or log. Not"
+              + " needed for a run.")
   private @Nullable String model;
 
   @Option(

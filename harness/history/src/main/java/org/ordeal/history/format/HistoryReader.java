@@ -122,11 +122,10 @@ public final class HistoryReader implements OperationStream {
     int first = firstSignificant(plain);
     Decoder decoder =
         switch (first) {
-          // A JSON object goes on with a quotation mark or its end, one in EDN with a keyword.
           case '{', -1 ->
-              EDN_MAP.matcher(head(plain)).lookingAt()
-                  ? new EdnHistory(plain, name, maxGap)
-                  : new JsonLines(plain, name, maxGap);
+              startsLikeJson(plain)
+                  ? new JsonLines(plain, name, maxGap)
+                  : new EdnHistory(plain, name, maxGap);
           case '[' -> new EdnHistory(notJson(plain, name), name, maxGap);
           case '(', ';', '#', '^' -> new EdnHistory(plain, name, maxGap);
           default -> {
@@ -167,6 +166,11 @@ public final class HistoryReader implements OperationStream {
 
   private static String head(PushbackInputStream in) throws IOException {
     return new String(peek(in, 64), StandardCharsets.ISO_8859_1);
+  }
+
+  /** A JSON object goes on with a quotation mark or its end, one in EDN with a keyword. */
+  private static boolean startsLikeJson(PushbackInputStream in) throws IOException {
+    return !EDN_MAP.matcher(head(in)).lookingAt();
   }
 
   /** Refuses an array of JSON objects, which would be told to be bad EDN. */

@@ -1,12 +1,11 @@
 package org.ordeal.runner.plan;
 
-import java.util.HashSet;
-import java.util.Set;
 import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.history.Schedule;
@@ -82,7 +81,9 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
       if (fault.when() != null && joins(fault.when())) {
         earliestJoined = Math.min(earliestJoined, fault.when().number());
       }
-      if (!fault.target().isRelative() && earliestJoined >= i && earliestMillis >= endBefore[i] + MIN_GAP_MILLIS) {
+      if (!fault.target().isRelative()
+          && earliestJoined >= i
+          && earliestMillis >= endBefore[i] + MIN_GAP_MILLIS) {
         starts.add(i);
       }
     }

@@ -93,6 +93,9 @@ public record CheckRequest(
       throw new IOException(file + ": it is no regular file");
     }
     HistorySource history = conventions.apply(HistorySource.of(file));
+    if (JepsenDrains.MODELS.contains(model)) {
+      history = JepsenDrains.expand(history);
+    }
 
     List<CheckResult> results = new ArrayList<>();
     try {

@@ -1,6 +1,5 @@
 package org.ordeal.verdict.guarantee;
 
-import org.jspecify.annotations.Nullable;
 import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.TimeSpans;
@@ -228,7 +228,11 @@ public final class Guarantees {
 
   private Intervals<Schedule.Entry> forgetful() {
     if (forgetful == null) {
-      forgetful = new Intervals<>(faults.stream().filter(this::forgets).toList(), Schedule.Entry::atMillis, this::recoveredMillis);
+      forgetful =
+          new Intervals<>(
+              faults.stream().filter(this::forgets).toList(),
+              Schedule.Entry::atMillis,
+              this::recoveredMillis);
     }
     return forgetful;
   }
@@ -279,7 +283,8 @@ public final class Guarantees {
 
   /** Returns whether two planned faults are so near each other that they count as one. */
   public static boolean together(Schedule.Entry one, Schedule.Entry other) {
-    return one.atMillis() <= other.endMillis() + TOGETHER_MILLIS && other.atMillis() <= one.endMillis() + TOGETHER_MILLIS;
+    return one.atMillis() <= other.endMillis() + TOGETHER_MILLIS
+        && other.atMillis() <= one.endMillis() + TOGETHER_MILLIS;
   }
 
   private static Guarantee guarantee(

@@ -73,7 +73,11 @@ class KnownFilesTest {
     "jepsen-times.edn, register, , PASS",
     "nil-reads.edn, cas-register, 0, UNKNOWN",
     "nil-reads.edn, cas-register, , FAIL",
+    "drain-ok.edn, unordered-queue, , PASS",
+    "drain-ok.edn, fifo-queue, , PASS",
+    "hex-queue.edn, fifo-queue, , PASS",
     "radix.edn, register, , PASS",
+    "fifo-60-ops-unknown.jsonl, fifo-queue, , PASS",
     "cas-2000-100-crashed-unknown.jsonl.gz, cas-register, , PASS"
   })
   void shouldJudge(String name, String model, @Nullable Long initial, Verdict verdict)
@@ -111,7 +115,7 @@ class KnownFilesTest {
       value = {
         "txn | Elle checks transactions",
         "jump | jump belongs to no model",
-        "append | append belongs to log"
+        "enqueue | enqueue belongs to fifo-queue"
       })
   void shouldNameTheModelThatIsMissing(String f, String advice, @TempDir Path directory)
       throws IOException {
@@ -122,5 +126,65 @@ class KnownFilesTest {
     assertThatThrownBy(() -> check(file, "register", null, false))
         .isInstanceOf(ModelMismatchException.class)
         .hasMessageContaining(advice);
+  }
+
+  /**
+   * Enqueues 1 and 2 one after the other; a final read then ends with the given lines before it.
+   */
+  private static Path readToEnd(Path directory, String during, String completion)
+      throws IOException {
+    return Files.writeString(
+        directory.resolve("drained.edn"),
+        """
+        {:process 0 :type :invoke :f :enqueue :value 1}
+        {:process 0 :type :ok :f :enqueue :value 1}
+        {:process 0 :type :invoke :f :enqueue :value 2}
+        {:process 0 :type :ok :f :enqueue :value 2}
+        {:process 0 :type :invoke :f :drain :value nil}
+        """
+            + during
+            + completion);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "[1 2] | PASS | PASS",
+        "[2 1] | FAIL | PASS",
+        "[1]   | FAIL | FAIL",
+        "[1 2 3] | FAIL | FAIL"
+      })
+  void shouldTakeADrainForDequeuesUntilTheQueueIsEmpty(
+      String values, Verdict fifo, Verdict unordered, @TempDir Path directory) throws IOException {
+    Path file =
+        readToEnd(directory, "", "{:process 0 :type :ok :f :drain :value " + values + "}\n");
+
+    assertThat(check(file, "fifo-queue", null, false).verdict()).isEqualTo(fifo);
+    assertThat(check(file, "unordered-queue", null, false).verdict()).isEqualTo(unordered);
+  }
+
+  @Test
+  void shouldAllowADequeueDuringADrain(@TempDir Path directory) throws IOException {
+    String during =
+        """
+        {:process 1 :type :invoke :f :dequeue :value nil}
+        {:process 1 :type :ok :f :dequeue :value 1}
+        """;
+    String end = "{:process 0 :type :ok :f :drain :value [2]}\n";
+
+    assertThat(check(readToEnd(directory, during, end), "fifo-queue", null, false).verdict())
+        .isEqualTo(Verdict.PASS);
+    assertThat(check(readToEnd(directory, "", end), "fifo-queue", null, false).verdict())
+        .isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
+  void shouldRefuseADrainThatNeverCompleted(@TempDir Path directory) throws IOException {
+    Path file = readToEnd(directory, "", "{:process 0 :type :info :f :drain :value nil}\n");
+
+    assertThatThrownBy(() -> check(file, "fifo-queue", null, false))
+        .isInstanceOf(ModelMismatchException.class)
+        .hasMessageContaining("never completed");
   }
 }

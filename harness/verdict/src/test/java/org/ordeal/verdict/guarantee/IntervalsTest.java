@@ -18,7 +18,8 @@ class IntervalsTest {
       Lasting asked = lasting(random);
 
       assertThat(new Intervals<>(all, Lasting::from, Lasting::to).overlapping(asked.from, asked.to))
-          .containsExactlyInAnyOrderElementsOf(all.stream().filter(one -> one.from <= asked.to && asked.from <= one.to).toList());
+          .containsExactlyInAnyOrderElementsOf(
+              all.stream().filter(one -> one.from <= asked.to && asked.from <= one.to).toList());
     }
   }
 

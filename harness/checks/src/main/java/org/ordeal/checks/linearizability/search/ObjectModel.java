@@ -90,7 +90,9 @@ public abstract class ObjectModel {
   public abstract @Nullable Decision decide(Partition partition);
 
   /** Returns whether two operations have to do with each other, so that one explains the other. */
-  public abstract boolean related(Partition partition, int row, int other);
+  public boolean related(Partition partition, int row, int other) {
+    return partition.a[row] == partition.a[other];
+  }
 
   /**
    * Refuses {@code [key null]} as the argument of an operation that takes none: it looks like a
