@@ -4,6 +4,7 @@ import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.LostMessages;
 import org.ordeal.reports.ReportWriter;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.Judge.Judgement;
@@ -39,12 +41,23 @@ public record RunResults(
 
   /** The reports that every run gets. */
   public static final List<ReportStep> REPORTS =
-      List.of(ReportWriter::write, (run, _) -> ReportWriter.writeXml(run));
+      List.of(RunResults::listLosses, ReportWriter::write, (run, _) -> ReportWriter.writeXml(run));
 
   /** Writes one report of a finished run into its directory. */
   @FunctionalInterface
   public interface ReportStep {
     void write(Path run, HistorySource history) throws IOException;
+  }
+
+  /** Names every lost message. Results have only examples, so the judge is asked again. */
+  private static void listLosses(Path directory, HistorySource source) throws IOException {
+    RunDirectory run = new RunDirectory(directory);
+    Results results = run.readResults();
+    if (results.missingMessages() > 0 && Files.exists(run.history())) {
+      History history = History.of(source);
+      Judge judge = Judge.of(run, HistoryChecks.byName(), history);
+      LostMessages.of(results, judge.anomalies(CheckBudget.standard()), history).write(directory);
+    }
   }
 
   /** Returns the end of a run with the checks on the class path and all reports. */
