@@ -20,6 +20,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.knossos.KnossosMissingException;
 import org.ordeal.checks.linearizability.Models;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.stores.StoreCheckOptions;
 import org.ordeal.cluster.systems.KnossosJars;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
@@ -32,17 +33,15 @@ import org.ordeal.history.typed.History;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.Headline;
 import org.ordeal.runner.run.KilledRun;
-import org.ordeal.stores.StoreCheck;
-import org.ordeal.stores.StoreReport;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.file.CheckRequest;
 import org.ordeal.verdict.file.CheckRequest.CheckEngine;
 import org.ordeal.verdict.file.FileCheck;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -51,13 +50,14 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Checks a broker's store for damage, a stored run again, or any history.",
-      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Nothing is written. Exit code 1 means damage, and 2 unread queues or metadata; see the how-to 'After an incident'.",
+      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Further folders of a commit log follow their store, and the brokers' property files may follow too. No store is written. Exit code 1 means damage, and 2 unread queues or metadata; see the how-to 'After an incident'.",
       "A history is a file in JSON lines, in Jepsen's EDN or its history.txt, plain or gzip, or a"
           + " directory with one, such as a run or a store of Jepsen's. Without --model, a run is checked again by the checks of its workload, and its"
           + " verdict is derived again."
     },
     footer = {
       "  ordeal check master/store slave/store",
+      "  ordeal check broker.conf --system 5.1.4",
       "  ordeal check history.jsonl --model register",
       "  ordeal check store/latest",
       "  ordeal check store/latest --model log --json",
@@ -116,6 +116,8 @@ public final class CheckCommand extends Subcommand {
           "Print one JSON object for each store or history, or for each check of a run and its verdict.")
   private boolean json;
 
+  @Mixin private final StoreCheckOptions stores = new StoreCheckOptions();
+
   @Override
   public Integer call() throws IOException {
     PrintWriter out = out();
@@ -124,9 +126,10 @@ public final class CheckCommand extends Subcommand {
       throw UsageException.unknownName("model", named, Models.names());
     }
     try {
-      if (named == null && inputs.stream().anyMatch(StoreCheck::isStore)) {
+      if (named == null && stores.appliesTo(inputs)) {
         return checkStores(out).exitCode();
       }
+      refuse("is for stores, not for histories", "--system", "--write-repair");
       if (named == null) {
         return recheck(out).exitCode();
       }
@@ -179,13 +182,7 @@ public final class CheckCommand extends Subcommand {
         "--unrecorded-reads",
         "--engine",
         "--budget");
-    List<StoreReport> reports = StoreCheck.of(inputs, true, Path::toString, err()::println);
-    for (StoreReport report : reports) {
-      (json ? List.of(Documents.tree(report).toString()) : report.lines()).forEach(out::println);
-    }
-    out.flush();
-    List<Verdict> all = reports.stream().map(StoreReport::verdict).toList();
-    return Verdict.of(all.contains(Verdict.FAIL), all.contains(Verdict.UNKNOWN));
+    return stores.check(inputs, json, out, err());
   }
 
   /** Checks runs again, each with the checks of its workload. */
