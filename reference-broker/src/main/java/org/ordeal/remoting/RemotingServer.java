@@ -97,6 +97,11 @@ public final class RemotingServer implements AutoCloseable {
     return (InetSocketAddress) listeners.getFirst().localAddress();
   }
 
+  /** The open connections of all ports. */
+  ChannelGroup connections() {
+    return connections;
+  }
+
   @Override
   public void close() {
     listeners.forEach(listener -> listener.close().awaitUninterruptibly(2, TimeUnit.SECONDS));
