@@ -720,7 +720,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xlint:all,-options,-processing,-serial,-classfile,-path,-requires-automatic,-this-escape,-restricted</arg>
-                <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:WARN -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:WARN</arg>
+                <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=org.ordeal,com.example,com.shop,org.apache.rocketmq.proxy.service.route -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:WARN -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:WARN</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -1,11 +1,14 @@
 package org.ordeal.verdict.sabotage;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A line of {@code history.jsonl} as plain JSON, without Ordeal's own reader. */
 @JsonIgnoreProperties("index")
@@ -15,15 +18,15 @@ record Line(
     Object process,
     String type,
     String f,
-    Object value,
+    @Nullable Object value,
     String key,
     String node,
     String error) {
 
   /** A message at an offset, as reads and acknowledgements name it. */
   record Entry(long offset, String value) {
-    static Entry of(Object pair) {
-      List<?> parts = (List<?>) pair;
+    static Entry of(@Nullable Object pair) {
+      List<?> parts = (List<?>) requireNonNull(pair);
       return new Entry(((Number) parts.get(0)).longValue(), (String) parts.get(1));
     }
 
@@ -53,16 +56,16 @@ record Line(
     return f.equals("read-log");
   }
 
-  Object field(String name) {
+  @Nullable Object field(String name) {
     return value instanceof Map<?, ?> fields ? fields.get(name) : null;
   }
 
   Object part(int position) {
-    return ((List<?>) value).get(position);
+    return ((List<?>) requireNonNull(value)).get(position);
   }
 
   long number() {
-    return ((Number) value).longValue();
+    return ((Number) requireNonNull(value)).longValue();
   }
 
   /** Returns whether the value is a list of messages that were read. */
@@ -71,10 +74,10 @@ record Line(
   }
 
   List<Entry> entries() {
-    return ((List<?>) value).stream().map(Entry::of).toList();
+    return ((List<?>) requireNonNull(value)).stream().map(Entry::of).toList();
   }
 
-  Line with(Object other) {
+  Line with(@Nullable Object other) {
     return new Line(time, process, type, f, other, key, node, error);
   }
 

@@ -1,5 +1,7 @@
 package org.ordeal.verdict.sabotage;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.verdict.sabotage.Line.Entry;
 
 /**
@@ -247,7 +250,7 @@ final class Oracle {
     }
   }
 
-  private Call delayed(String value) {
+  private @Nullable Call delayed(String value) {
     return value != null && value.contains("ms-") ? sends.get(value) : null;
   }
 
@@ -349,7 +352,7 @@ final class Oracle {
     for (Call call : calls) {
       if (call.is("unlock")) {
         holders.remove(List.of(call.key(), call.invocation().part(0)));
-      } else if (call.ok("lock") && call.completion().value().equals(true)) {
+      } else if (call.ok("lock") && Boolean.TRUE.equals(call.completion().value())) {
         Call holder = holders.put(List.of(call.key(), call.invocation().part(0)), call);
         object(
             holder != null
@@ -376,7 +379,7 @@ final class Oracle {
       Long at = consumed.get(send.argument());
       object(at == null, "never consumed", send.argument());
       Long before = at == null ? null : last.put(send.invocation().process(), at);
-      object(before != null && before > at, "out of order", send.argument());
+      object(at != null && before != null && before > at, "out of order", send.argument());
     }
   }
 
@@ -388,7 +391,7 @@ final class Oracle {
             calls.stream()
                 .filter(c -> c.is("delete") && c.argument().equals(create.argument()))
                 .toList();
-        boolean listed = names.contains(create.argument());
+        boolean listed = requireNonNull(names).contains(create.argument());
         object(
             !listed
                 && create.end() < list.start()

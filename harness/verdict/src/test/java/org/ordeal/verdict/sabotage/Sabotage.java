@@ -1,8 +1,10 @@
 package org.ordeal.verdict.sabotage;
 
+import static java.util.Objects.requireNonNull;
 import static org.ordeal.verdict.sabotage.Victim.drainOf;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -14,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.verdict.sabotage.Line.Entry;
 import org.ordeal.verdict.sabotage.Victim.Message;
 
@@ -204,7 +207,7 @@ enum Sabotage {
           Map<Object, Object> fields = new HashMap<>((Map<?, ?>) line.value());
           fields.put(
               "added",
-              ((Map<?, ?>) line.field("added"))
+              ((Map<?, ?>) requireNonNull(line.field("added")))
                   .entrySet().stream()
                       .limit(senders)
                       .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
@@ -243,7 +246,8 @@ enum Sabotage {
     IdentityHashMap<Line, Call> byAnswer = new IdentityHashMap<>();
     sends.forEach(send -> byAnswer.put(send.completion(), send));
     v.change(
-        byAnswer::containsKey, line -> line.failed(byAnswer.get(line).argument(), "2 SYSTEM_BUSY"));
+        byAnswer::containsKey,
+        line -> line.failed(requireNonNull(byAnswer.get(line)).argument(), "2 SYSTEM_BUSY"));
   }
 
   private static void refuseAfterFault(Victim v) {
@@ -286,7 +290,7 @@ enum Sabotage {
 
   private static void readNothing(Victim v) {
     Call read = v.any(v.ok("read").filter(call -> call.completion().value() instanceof List));
-    v.answer(read, new Entry(Entry.of(read.completion().value()).offset(), null).json());
+    v.answer(read, Arrays.asList(Entry.of(read.completion().value()).offset(), null));
   }
 
   /** Answers every poll of one queue with nothing, from some message on. */
@@ -307,7 +311,7 @@ enum Sabotage {
         line -> !line.ofNemesis(), line -> line.with(renamed(line.value(), m.value(), longer)));
   }
 
-  private static Object renamed(Object value, String from, String to) {
+  private static @Nullable Object renamed(@Nullable Object value, String from, String to) {
     return value instanceof List<?> list
         ? list.stream().map(part -> renamed(part, from, to)).toList()
         : from.equals(value) ? to : value;
@@ -401,7 +405,10 @@ enum Sabotage {
     long from = v.any(v.ok("list")).end();
     v.change(
         line -> line.ok("list") && line.time() >= from,
-        line -> line.with(((List<?>) line.value()).stream().filter(n -> !n.equals(name)).toList()));
+        line ->
+            line.with(
+                ((List<?>) requireNonNull(line.value()))
+                    .stream().filter(n -> !n.equals(name)).toList()));
   }
 
   private static void bringNameBack(Victim v) {

@@ -1,5 +1,7 @@
 package org.ordeal.verdict.sabotage;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +13,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.verdict.sabotage.Line.Entry;
 
 /**
@@ -55,7 +58,7 @@ final class Victim {
                     .map(
                         e ->
                             new Message(
-                                sends.get(e.value()),
+                                requireNonNull(sends.get(e.value())),
                                 line.key(),
                                 e.offset(),
                                 e.value(),
@@ -94,7 +97,7 @@ final class Victim {
   }
 
   /** Gives a call another result. */
-  void answer(Call call, Object value) {
+  void answer(Call call, @Nullable Object value) {
     change(call.completion()::equals, line -> line.with(value));
   }
 
