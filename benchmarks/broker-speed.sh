@@ -20,7 +20,7 @@
 #                warms up for at most N seconds, and then takes 100 sends a second for --seconds.
 set -euo pipefail
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"
-seconds=6 large=0 messages=1000000 topologies=single,dledger flush=async,sync beside=rocketmq:5.5.1 warm_up=50 cells= observe=
+seconds=6 large=0 messages=1000000 topologies=single,dledger flush=async,sync beside=rocketmq:5.5.1 warm_up=50 cells='' observe=''
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "broker-speed.sh: $1 needs a value." >&2; exit 64; }
   case "$1" in

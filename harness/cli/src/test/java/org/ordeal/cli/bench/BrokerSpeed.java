@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,6 +80,9 @@ public final class BrokerSpeed {
   private final Path hosts;
   private final long cellMillis;
   private final long messages;
+
+  @SuppressWarnings("deprecation") // as in pull
+  private final Map<Side, DefaultMQPullConsumer> consumers = new HashMap<>();
 
   private BrokerSpeed(
       List<SystemUnderTest> systems, Path directory, Path hosts, long cellMillis, long messages) {
@@ -163,6 +167,7 @@ public final class BrokerSpeed {
     System.exit(0); // The client leaves threads.
   }
 
+  @SuppressWarnings("deprecation") // as in pull
   private void compare(Topology topology, Flush flush) throws Exception {
     int nodes = topology == Topology.SINGLE ? 1 : 3;
     var spec = new ClusterSpec(topology, flush, 1, nodes, nodes, 0, 0, Map.of(), Map.of(), false);
@@ -197,6 +202,8 @@ public final class BrokerSpeed {
         measure(topology, flush, sides, "large: ");
       }
     } finally {
+      consumers.values().forEach(consumer -> consumer.shutdown());
+      consumers.clear();
       for (Side side : sides) {
         side.producer.shutdown();
         side.cluster.warnings().forEach(System.err::println);
@@ -428,35 +435,35 @@ public final class BrokerSpeed {
 
   /** Pulls all queues for a fixed time, again from their start. Returns the number of messages. */
   @SuppressWarnings("deprecation") // The pull consumer measures the broker, not a rebalance.
-  private static long pull(Side side, long millis) throws Exception {
-    var consumer = new DefaultMQPullConsumer("speed" + System.nanoTime());
-    consumer.setNamesrvAddr(side.cluster.nameServerAddresses());
-    consumer.setInstanceName("pull" + System.nanoTime());
-    consumer.setVipChannelEnabled(false);
-    consumer.start();
-    try {
-      var queues = List.copyOf(consumer.fetchSubscribeMessageQueues(PULLED));
-      long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-      return together(
-          queues.size(),
-          thread -> {
-            long got = 0;
-            long offset = 0;
-            while (System.nanoTime() < until) {
-              var result = consumer.pull(queues.get(thread), "*", offset, BATCH);
-              if (result.getPullStatus() == PullStatus.FOUND) {
-                got += result.getMsgFoundList().size();
-              }
-              offset =
-                  result.getNextBeginOffset() < result.getMaxOffset()
-                      ? result.getNextBeginOffset()
-                      : 0;
-            }
-            return got;
-          });
-    } finally {
-      consumer.shutdown();
+  private long pull(Side side, long millis) throws Exception {
+    if (!consumers.containsKey(side)) { // In the warm-up: a start takes longer than a slice.
+      var consumer = new DefaultMQPullConsumer("speed" + System.nanoTime());
+      consumer.setNamesrvAddr(side.cluster.nameServerAddresses());
+      consumer.setInstanceName("pull" + System.nanoTime());
+      consumer.setVipChannelEnabled(false);
+      consumer.start();
+      consumers.put(side, consumer);
     }
+    var consumer = Objects.requireNonNull(consumers.get(side));
+    var queues = List.copyOf(consumer.fetchSubscribeMessageQueues(PULLED));
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    return together(
+        queues.size(),
+        thread -> {
+          long got = 0;
+          long offset = 0;
+          while (System.nanoTime() < until) {
+            var result = consumer.pull(queues.get(thread), "*", offset, BATCH);
+            if (result.getPullStatus() == PullStatus.FOUND) {
+              got += result.getMsgFoundList().size();
+            }
+            offset =
+                result.getNextBeginOffset() < result.getMaxOffset()
+                    ? result.getNextBeginOffset()
+                    : 0;
+          }
+          return got;
+        });
   }
 
   /** A new group pops batches, and acknowledges each message. Returns the acknowledged ones. */
