@@ -41,6 +41,11 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
   }
 
   private CompletableFuture<Command> end(PopReceipt receipt) {
+    return timed.acknowledge(receipt).thenApply(AppendResponses::answer);
+  }
+
+  /** Ends one of many receipts, which then share entries of the log. */
+  private CompletableFuture<Command> endInBatch(PopReceipt receipt) {
     return timed.recall(receipt.retryTopic(), receipt.id()).thenApply(AppendResponses::answer);
   }
 
@@ -100,6 +105,15 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
   /** Answers when all have ended; with the first that has failed, if any has. */
   private static void reply(
       Exchange exchange, List<CompletableFuture<Command>> outcomes, Command success) {
+    if (outcomes.size() == 1) {
+      var _ =
+          outcomes
+              .getFirst()
+              .thenAccept(
+                  outcome ->
+                      exchange.reply(outcome.code() == ResponseCode.SUCCESS ? success : outcome));
+      return;
+    }
     var _ =
         CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
             .thenRun(
@@ -143,7 +157,7 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
       var bits = bits(field(each, "b", "bitSet"));
       for (int bit = bits.nextSetBit(0); bit >= 0; bit = bits.nextSetBit(bit + 1)) {
         var receipt = new PopReceipt(group, topic, queueId, start + bit, time);
-        outcomes.add(ordered ? endOrdered(receipt) : end(receipt));
+        outcomes.add(ordered ? endOrdered(receipt) : endInBatch(receipt));
       }
     }
     reply(exchange, outcomes, Command.success());

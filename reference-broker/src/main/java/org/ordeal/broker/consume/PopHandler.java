@@ -176,6 +176,7 @@ final class PopHandler {
   private final class Taken {
     final long popMillis = node.clock().millis();
     final List<byte[]> messages = new ArrayList<>();
+    final List<PopReceipt> receipts = new ArrayList<>();
     final List<MessageDraft> pointers = new ArrayList<>();
     final List<ConsumerOffset> offsets = new ArrayList<>();
     final List<GroupQueue> queues = new ArrayList<>();
@@ -215,12 +216,14 @@ final class PopHandler {
       commit(pop, taken);
       return null;
     }
+    long term = node.replica().role().term();
     var _ =
         node.replica()
             .append(taken.pointers)
             .thenAccept(
                 outcome -> {
-                  if (outcome instanceof AppendOutcome.Appended) {
+                  if (outcome instanceof AppendOutcome.Appended(var positions, _)) {
+                    timed.popped(term, taken.receipts, positions);
                     commit(pop, taken);
                   } else {
                     taken.queues.forEach(this::unlock);
@@ -299,6 +302,7 @@ final class PopHandler {
       var receipt =
           new PopReceipt(queue.group(), queue.topic(), queue.queueId(), offset, taken.popMillis);
       if (pop.attemptId() == null) {
+        taken.receipts.add(receipt);
         taken.pointers.add(
             receipt.pointer(StoredMessage.commitLogOffset(bytes), pop.invisibleMillis(), node));
       }

@@ -2,6 +2,7 @@ package org.ordeal.broker.delay;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.node.BrokerContext;
@@ -24,6 +25,7 @@ public record PopReceipt(String group, String topic, int queueId, long offset, l
   /** The offset of the popped message in the commit log. */
   private static final String SOURCE = "ORDEAL_POP_SOURCE";
 
+  private static final Pattern MILLIS = Pattern.compile("\\d{1,18}");
   private static final String POP_TIME = "ORDEAL_POP_TIME";
   private static final String FIRST_POP_TIME = "1ST_POP_TIME";
 
@@ -32,7 +34,7 @@ public record PopReceipt(String group, String topic, int queueId, long offset, l
       String group, String topic, int queueId, long offset, String extraInfo)
       throws BadRequestException {
     var parts = extraInfo.split(" ");
-    if (parts.length < 6 || !parts[1].matches("\\d{1,18}")) {
+    if (parts.length < 6 || !MILLIS.matcher(parts[1]).matches()) {
       throw new BadRequestException("The extraInfo \"" + extraInfo + "\" is no receipt of a pop.");
     }
     return new PopReceipt(group, topic, queueId, offset, Long.parseLong(parts[1]));

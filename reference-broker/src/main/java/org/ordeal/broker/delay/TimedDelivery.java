@@ -57,6 +57,7 @@ public final class TimedDelivery implements AutoCloseable {
   private final BrokerSettings.Timers settings;
   private final int manyEnded;
   private final Worker worker;
+  private final OpenReceipts receipts = new OpenReceipts();
 
   private final BlockingQueue<Cancellation> cancellations = new LinkedBlockingQueue<>();
   private @Nullable TimerQueue queue;
@@ -172,7 +173,7 @@ public final class TimedDelivery implements AutoCloseable {
     }
     var known = queue;
     if (known == null || !known.isOf(role.term())) {
-      known = TimerQueue.open(node, role.term(), manyEnded);
+      known = TimerQueue.open(node, role.term(), manyEnded, receipts);
       queue = known;
     }
     if (known != null) {
@@ -185,7 +186,11 @@ public final class TimedDelivery implements AutoCloseable {
   private void deliver(TimerQueue now) throws BadRequestException, InterruptedException {
     for (var due = now.takeDue(); !due.isEmpty(); due = now.takeDue()) {
       try {
-        var messages = now.read(due.stream().map(PendingTimers.Timer::offset).toList());
+        var offsets = due.stream().map(PendingTimers.Timer::offset).toList();
+        if (!now.withdraw(offsets)) {
+          return; // The next tick has read the acknowledgement's mark.
+        }
+        var messages = now.read(offsets);
         var drafts = new ArrayList<MessageDraft>();
         var ended = new ArrayList<Long>();
         int bytes = 0;
@@ -241,6 +246,33 @@ public final class TimedDelivery implements AutoCloseable {
       Predicate<StoredMessage> meant,
       Successor successor,
       CompletableFuture<AppendOutcome> outcome) {}
+
+  /**
+   * Takes note of the messages that wait for popped ones.
+   *
+   * @param term in which they were appended
+   * @param positions one for each receipt
+   */
+  public void popped(long term, List<PopReceipt> popped, List<AppendOutcome.Position> positions) {
+    for (int i = 0; i < positions.size(); i++) {
+      receipts.add(term, popped.get(i), positions.get(i).queueOffset());
+    }
+  }
+
+  /** Ends the waiting of a popped message with an entry of its own, if its place is known. */
+  public CompletableFuture<AppendOutcome> acknowledge(PopReceipt receipt) {
+    long offset = receipts.claim(replica.role().term(), receipt);
+    if (offset < 0) {
+      return recall(receipt.retryTopic(), receipt.id());
+    }
+    return node.append(List.of(TimerQueue.mark(node, List.of(offset))))
+        .whenComplete(
+            (outcome, _) -> {
+              if (!(outcome instanceof AppendOutcome.Appended)) {
+                receipts.forget(offset);
+              }
+            });
+  }
 
   /** Ends the waiting of a message, so that it is never delivered. */
   public CompletableFuture<AppendOutcome> recall(String topic, String id) {
@@ -335,6 +367,7 @@ public final class TimedDelivery implements AutoCloseable {
       }
     }
     if (!offsets.isEmpty()) {
+      var _ = now.withdraw(offsets); // A second mark of a claimed one does no harm.
       return now.end(offsets, drafts);
     }
     return now.isComplete()

@@ -60,6 +60,7 @@ final class TimerQueue {
   private final Replica replica;
   private final long term;
   private final int manyEnded;
+  private final OpenReceipts receipts;
   private final PendingTimers timers;
   private final Deque<Mark> marks = new ArrayDeque<>();
   private long marksRead;
@@ -70,7 +71,8 @@ final class TimerQueue {
   /** Set while old messages are moved: one batch a second would be slower than their deletion. */
   private boolean rescuing;
 
-  private TimerQueue(BrokerContext node, long term, int manyEnded) {
+  private TimerQueue(BrokerContext node, long term, int manyEnded, OpenReceipts receipts) {
+    this.receipts = receipts;
     this.node = node;
     this.replica = node.replica();
     this.term = term;
@@ -90,11 +92,12 @@ final class TimerQueue {
    *
    * @param manyEnded so many ended messages among those that wait have the oldest of these moved
    */
-  static @Nullable TimerQueue open(BrokerContext node, long term, int manyEnded)
+  static @Nullable TimerQueue open(
+      BrokerContext node, long term, int manyEnded, OpenReceipts receipts)
       throws InterruptedException {
     // When this entry is applied, so is all that was appended before it and will ever be.
     return await(node.replica().commitOffsets(List.of())) instanceof AppendOutcome.Appended
-        ? new TimerQueue(node, term, manyEnded)
+        ? new TimerQueue(node, term, manyEnded, receipts)
         : null;
   }
 
@@ -158,6 +161,7 @@ final class TimerQueue {
       long offset = offsets.get();
       readTimers(offset);
       timers.remove(offset);
+      receipts.forget(offset);
       highest = Math.max(highest, offset);
     }
     if (marks.size() >= MAX_MARKS) { // Two merged marks are needed for as long as either.
@@ -177,6 +181,20 @@ final class TimerQueue {
   /** Gives back those of {@link #takeDue} that still wait. */
   void putBack(List<PendingTimers.Timer> due) {
     timers.putBack(due.stream().filter(timer -> timers.waits(timer.offset())).toList());
+  }
+
+  /**
+   * Takes messages for this thread, and returns false while an acknowledgement ends one of them.
+   */
+  boolean withdraw(Collection<Long> offsets) {
+    return receipts.withdraw(term, offsets);
+  }
+
+  /** Returns the mark for messages that wait no more. */
+  static MessageDraft mark(BrokerContext node, Collection<Long> offsets) {
+    var body = ByteBuffer.allocate(offsets.size() * Long.BYTES);
+    offsets.forEach(body::putLong);
+    return node.ownMessage(ENDED, body.array(), Map.of());
   }
 
   /** Reads the first of these messages, as many as are not too large together. */
@@ -206,10 +224,8 @@ final class TimerQueue {
   /** Appends a mark for messages that wait no more, and what takes their place, in one entry. */
   AppendOutcome end(Collection<Long> offsets, List<MessageDraft> others)
       throws InterruptedException {
-    var body = ByteBuffer.allocate(offsets.size() * Long.BYTES);
-    offsets.forEach(body::putLong);
     var drafts = new ArrayList<>(others);
-    drafts.add(node.ownMessage(ENDED, body.array(), Map.of()));
+    drafts.add(mark(node, offsets));
     var outcome = await(node.append(drafts));
     if (outcome instanceof AppendOutcome.NotStored not) {
       if (not.cause() != Cause.NOT_LEADER) {
@@ -258,7 +274,11 @@ final class TimerQueue {
   }
 
   private void moveOldest() throws BadRequestException, InterruptedException {
-    var messages = read(timers.oldest(MAX_MESSAGES));
+    var oldest = timers.oldest(MAX_MESSAGES);
+    if (!withdraw(oldest)) {
+      return;
+    }
+    var messages = read(oldest);
     var drafts = new ArrayList<MessageDraft>();
     for (var message : messages) {
       drafts.add(message.movedTo(Replica.TIMER_TOPIC, 0, message.properties()));

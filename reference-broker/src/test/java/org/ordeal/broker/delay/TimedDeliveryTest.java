@@ -135,7 +135,9 @@ class TimedDeliveryTest {
       }
 
       var node = cluster.node(cluster.awaitLeader());
-      var timers = Objects.requireNonNull(TimerQueue.open(node, node.replica().role().term(), 100));
+      var timers =
+          Objects.requireNonNull(
+              TimerQueue.open(node, node.replica().role().term(), 100, new OpenReceipts()));
       timers.update();
       assertThat(timers.waits(0)).isTrue();
       assertThat(timers.size()).isOne();
@@ -184,7 +186,9 @@ class TimedDeliveryTest {
       var node = cluster.node(0);
       var replica = node.replica();
       append(node, "old", node.clock().millis() + 3_600_000);
-      var queue = Objects.requireNonNull(TimerQueue.open(node, replica.role().term(), 100));
+      var queue =
+          Objects.requireNonNull(
+              TimerQueue.open(node, replica.role().term(), 100, new OpenReceipts()));
       Callable<Long> tick =
           () -> {
             queue.update();
