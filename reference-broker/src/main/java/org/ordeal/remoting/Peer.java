@@ -102,13 +102,21 @@ public final class Peer {
     long bytes =
         FRAME_BYTES
             + String.valueOf(command.remark()).length()
-            + command.fields().values().stream().mapToLong(String::length).sum()
+            + textBytes(command)
             + (command.body() == null ? 0 : command.body().length);
     if (!buffers.take(bytes)) {
       close();
       return channel.newFailedFuture(new IOException("Too much waits to be sent."));
     }
     return channel.writeAndFlush(command).addListener(_ -> buffers.release(bytes));
+  }
+
+  private static long textBytes(Command command) {
+    long bytes = 0;
+    for (var value : command.fields().values()) {
+      bytes += value.length();
+    }
+    return bytes;
   }
 
   public void close() {

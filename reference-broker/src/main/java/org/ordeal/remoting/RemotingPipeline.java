@@ -1,6 +1,7 @@
 package org.ordeal.remoting;
 
 import io.netty.channel.Channel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,8 @@ record RemotingPipeline(
     MemoryBudget requests,
     MemoryBudget buffers,
     LogThrottle warnings) {
+  private static final int MAX_FLUSHES = 64;
+
   RemotingPipeline(Limits limits, RequestHandler handler) {
     this(
         limits,
@@ -36,6 +39,8 @@ record RemotingPipeline(
     channel
         .pipeline()
         .addLast(
+            // Answers that are ready together leave with one system call.
+            new FlushConsolidationHandler(MAX_FLUSHES, true),
             new IdleStateHandler(0, 0, limits.idleTime().toMillis(), TimeUnit.MILLISECONDS),
             backpressure,
             new FrameEncoder(),

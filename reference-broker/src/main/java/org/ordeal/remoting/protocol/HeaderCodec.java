@@ -6,10 +6,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.ByteBufOutputStream;
+import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -80,7 +79,7 @@ public final class HeaderCodec {
     var language = Language.JAVA;
     String remark = null;
     Map<String, String> fields = Map.of();
-    try (var parser = JSON.createParser((InputStream) new ByteBufInputStream(in))) {
+    try (var parser = JSON.createParser(ByteBufUtil.getBytes(in))) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new CorruptFrameException("A JSON header is no object.");
       }
