@@ -1,14 +1,11 @@
 package org.ordeal.replication;
 
 import com.alipay.sofa.jraft.Node;
-import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
-import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -37,7 +34,6 @@ import org.ordeal.replication.state.Housekeeping;
 import org.ordeal.replication.state.MessageReader;
 import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.replication.state.ReplicatedTables;
-import org.ordeal.replication.state.StateImage;
 import org.ordeal.replication.state.TableChange;
 import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.ConsumeQueue.Unit;
@@ -48,12 +44,9 @@ import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member of a group that JRaft keeps in agreement. */
+/** A member of a group that JRaft keeps in agreement, or a broker without peers. */
 final class JRaftReplica implements Replica {
   private static final Logger LOG = LoggerFactory.getLogger(JRaftReplica.class);
-
-  private static final int BARRIER_TIMEOUT_MILLIS = 3_000;
-  private static final byte[] NO_CONTEXT = {};
 
   private final ReplicaConfig config;
   private final StoreLock lock;
@@ -61,7 +54,11 @@ final class JRaftReplica implements Replica {
   private final ReplicaStore store;
   private final Housekeeping housekeeping;
   private final ReplicaMachine machine;
+
+  /** Is never started in a broker without peers. */
   private final RaftGroup group;
+
+  private final Sequencer sequencer;
   private final @Nullable PeerCalls calls;
   private final Membership membership;
   private final List<ArrivalListener> arrivals;
@@ -97,16 +94,19 @@ final class JRaftReplica implements Replica {
           new ReplicaMachine(store, roles, housekeeping.executor(), this::leadershipResumed);
       var logStorage =
           new RaftLogStorage(store, config.storage().flush() == ReplicaConfig.Flush.SYNC);
-      this.appends = new PendingAppends(config, store, roles, housekeeping, this::leadersNode);
+      this.group = new RaftGroup(config, store, machine, logStorage, roles);
+      var solo = alone ? new SoloSequencer(config, store, logStorage, machine, roles) : null;
+      this.sequencer = solo == null ? group : solo;
+      this.appends = new PendingAppends(config, store, roles, housekeeping, sequencer::submit);
       this.rollback = new LogRollback(config.self(), store, roles, housekeeping.executor());
       this.membership =
           new Membership(
               config, roles, this::readBarrier, this::raftNode, identity, calls, this::nudge);
-      this.group = new RaftGroup(config, store, machine, logStorage);
+
       this.healing = new Healing(store, group, roles, identity, config.clock());
-      if (identity == null || calls == null) {
-        group.startAlone();
-      } else {
+      if (solo != null) {
+        solo.start();
+      } else if (identity != null && calls != null) {
         var admission = new Admission(config, identity, calls, roles);
         group.listen(admission, membership, this::contradicted);
       }
@@ -128,7 +128,7 @@ final class JRaftReplica implements Replica {
     if (early != null) {
       haltRaft(early);
     }
-    housekeeping.start(machine::wantCheckpoint, this::compact, this::transferAfterStall);
+    housekeeping.start(machine::wantCheckpoint, sequencer::compact, this::transferAfterStall);
   }
 
   /** Returns JRaft's node; null while this member does not take part. */
@@ -190,14 +190,6 @@ final class JRaftReplica implements Replica {
 
   private void contradicted(Contradiction first) {
     rollback.begin(group, first);
-  }
-
-  private boolean compact(StateImage snapshot) {
-    if (group.node() instanceof NodeImpl node) {
-      RaftSnapshots.compact(node, snapshot);
-      return true;
-    }
-    return false;
   }
 
   private void leadershipResumed() {
@@ -271,35 +263,11 @@ final class JRaftReplica implements Replica {
 
   @Override
   public CompletableFuture<ReadBarrier> caughtUp() {
-    var node = group.node();
-    if (closed || node == null) {
-      return notLeader();
-    }
-    var result = new CompletableFuture<ReadBarrier>();
-    node.readIndex(
-        ReadOnlyOption.ReadOnlySafe,
-        NO_CONTEXT,
-        new ReadIndexClosure(BARRIER_TIMEOUT_MILLIS) {
-          @Override
-          public void run(Status status, long index, byte[] context) {
-            result.complete(barrier(status, index));
-          }
-        });
-    return result;
+    return closed ? notLeader() : sequencer.caughtUp();
   }
 
   private CompletableFuture<ReadBarrier> notLeader() {
     return CompletableFuture.completedFuture(new ReadBarrier.NotLeader(roles.view().leader()));
-  }
-
-  private ReadBarrier barrier(Status status, long index) {
-    if (status.isOk()) {
-      return new ReadBarrier.Confirmed(index);
-    }
-    var view = roles.view();
-    return view.leads()
-        ? new ReadBarrier.Failed("Leadership was not confirmed: " + status.getErrorMsg())
-        : new ReadBarrier.NotLeader(view.leader());
   }
 
   @Override
@@ -494,13 +462,12 @@ final class JRaftReplica implements Replica {
   @Override
   public ReplicaStatus status() {
     var log = store.log();
-    var node = group.node();
     var refusal = refusalOfSends();
     return new ReplicaStatus(
         roles.view(),
         log.firstIndex(),
         log.lastIndex(),
-        node == null ? 0 : node.getLastCommittedIndex(),
+        sequencer.committedIndex(),
         store.applied().appliedIndex(),
         log.minPosition(),
         log.maxPosition(),
@@ -523,7 +490,7 @@ final class JRaftReplica implements Replica {
     if (leading != null && roles.view().leads() && config.members().size() > 1) {
       leading.transferLeadershipTo(PeerId.ANY_PEER);
     }
-    group.close();
+    sequencer.close();
     if (calls != null) {
       calls.close();
     }

@@ -38,6 +38,8 @@ final class Membership {
   private static final int CALL_MILLIS = 5_000;
   private static final int BARRIER_SECONDS = 5;
   private static final int CHANGE_SECONDS = 60;
+  private static final AppendOutcome ALONE =
+      new AppendOutcome.NotStored(Cause.ILLEGAL, "This broker has no peers (dLegerPeers).");
 
   private final ReplicaConfig config;
   private final RoleBoard roles;
@@ -73,7 +75,7 @@ final class Membership {
   List<Member> members() {
     var running = node.get();
     if (running == null) {
-      return List.of();
+      return calls == null ? config.members() : List.of();
     }
     return peers(running).stream()
         .map(peer -> new Member(RaftGroup.idOf(config, peer), peer.getIp(), peer.getPort()))
@@ -115,6 +117,9 @@ final class Membership {
   // --- by an operator's request
 
   CompletableFuture<AppendOutcome> transferLeadership(@Nullable String member) {
+    if (calls == null) {
+      return CompletableFuture.completedFuture(ALONE);
+    }
     var running = node.get();
     if (running == null || !roles.view().leads()) {
       return CompletableFuture.completedFuture(notLeader());
@@ -174,6 +179,9 @@ final class Membership {
   }
 
   private CompletableFuture<AppendOutcome> change(Change change) {
+    if (calls == null) {
+      return CompletableFuture.completedFuture(ALONE);
+    }
     var outcome = new CompletableFuture<AppendOutcome>();
     Thread.startVirtualThread(
         () -> {

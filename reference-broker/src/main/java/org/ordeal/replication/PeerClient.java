@@ -3,12 +3,16 @@ package org.ordeal.replication;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -29,14 +33,30 @@ final class PeerClient extends BoltRpcClient {
   private final Map<Endpoint, Long> deadSince = new ConcurrentHashMap<>();
 
   private volatile Predicate<RequestVoteRequest> mayAskForVotes = _ -> false;
+  private volatile LongSupplier committedIndex = () -> 0;
+  private final Map<Endpoint, FollowerPacing> pacing = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("follower-pacing").factory());
 
   PeerClient(com.alipay.remoting.rpc.RpcClient bolt) {
     super(bolt);
   }
 
-  /** Lets requests for votes through that pass a test; until this call, none is sent. */
-  void guardVotes(Predicate<RequestVoteRequest> allowed) {
+  /**
+   * Makes this the client of a running node.
+   *
+   * @param allowed tests each request for a vote; until this call, none is sent
+   */
+  void attach(Predicate<RequestVoteRequest> allowed, LongSupplier committed) {
     mayAskForVotes = allowed;
+    committedIndex = committed;
+  }
+
+  @Override
+  public void shutdown() {
+    timer.shutdownNow();
+    super.shutdown();
   }
 
   @Override
@@ -71,8 +91,15 @@ final class PeerClient extends BoltRpcClient {
     if (request instanceof RequestVoteRequest vote && !mayAskForVotes.test(vote)) {
       return; // To JRaft the request is lost, and it asks again after its next timeout.
     }
+    var paced =
+        request instanceof AppendEntriesRequest entries && entries.getEntriesCount() > 0
+            ? pacing
+                .computeIfAbsent(
+                    endpoint, _ -> new FollowerPacing(timer, () -> committedIndex.getAsLong()))
+                .pace(entries, callback)
+            : callback;
     try {
-      super.invokeAsync(endpoint, request, context, callback, timeout);
+      super.invokeAsync(endpoint, request, context, paced, timeout);
     } catch (RemotingException e) {
       checkConnection(endpoint);
       throw e;

@@ -1,7 +1,5 @@
 package org.ordeal.replication;
 
-import com.alipay.sofa.jraft.Node;
-import com.alipay.sofa.jraft.entity.Task;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
@@ -10,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.AppendOutcome.Cause;
@@ -51,26 +48,28 @@ final class PendingAppends {
   private final ReplicaStore store;
   private final RoleBoard roles;
   private final Housekeeping housekeeping;
-  private final Supplier<Node> leadersNode;
+  private final Submitter sequencer;
   private final Set<PendingAppend> pending = ConcurrentHashMap.newKeySet();
   private final AtomicInteger inFlight = new AtomicInteger();
   private final AtomicLong inFlightBytes = new AtomicLong();
   private volatile boolean closed;
 
-  /**
-   * @param leadersNode asked only while this member leads
-   */
+  /** See {@link Sequencer#submit}. */
+  interface Submitter {
+    void submit(ByteBuffer entry, PendingAppend append, long term);
+  }
+
   PendingAppends(
       ReplicaConfig config,
       ReplicaStore store,
       RoleBoard roles,
       Housekeeping housekeeping,
-      Supplier<Node> leadersNode) {
+      Submitter sequencer) {
     this.config = config;
     this.store = store;
     this.roles = roles;
     this.housekeeping = housekeeping;
-    this.leadersNode = leadersNode;
+    this.sequencer = sequencer;
   }
 
   /** See {@link Replica#append}. */
@@ -145,7 +144,7 @@ final class PendingAppends {
     var append = new PendingAppend(nowMillis, ended -> forget(ended, bytes));
     pending.add(append);
     try {
-      leadersNode.get().apply(new Task(entry, append, roles.view().term()));
+      sequencer.submit(entry, append, roles.view().term());
     } catch (IllegalStateException e) {
       // JRaft is shutting down; it says so to the closure as well.
       append.end(new AppendOutcome.NotStored(Cause.UNAVAILABLE, "This member is shutting down."));

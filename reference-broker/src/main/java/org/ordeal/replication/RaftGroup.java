@@ -4,11 +4,15 @@ import com.alipay.sofa.jraft.JRaftServiceFactory;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.BallotBox;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
@@ -18,10 +22,13 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import java.io.IOException;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,8 +36,10 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.CommittedGuard.Contradiction;
 import org.ordeal.replication.PeerSurvey.Progress;
 import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.replication.state.ReplicaStore;
+import org.ordeal.replication.state.StateImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,17 +47,22 @@ import org.slf4j.LoggerFactory;
  * JRaft's node with our storages, and the server that its peers talk to ({@link PeerServer}).
  *
  * <p>Peers are names: bolt resolves one when it connects, so each process may have its own view of
- * where a peer is. The server listens on the address of this member's own name only. A group of one
- * needs no server.
+ * where a peer is. The server listens on the address of this member's own name only.
  */
-final class RaftGroup {
+final class RaftGroup implements Sequencer {
   private static final Logger LOG = LoggerFactory.getLogger(RaftGroup.class);
   private static final int CLOSE_SECONDS = 10;
+  private static final int BARRIER_TIMEOUT_MILLIS = 3_000;
+  private static final byte[] NO_CONTEXT = {};
+
+  /** Tells the committed index without the node's lock. */
+  private static final VarHandle BALLOTS = ForgottenPeers.field("ballotBox", BallotBox.class);
 
   private final ReplicaConfig config;
   private final ReplicaStore store;
   private final ReplicaMachine machine;
   private final RaftLogStorage logStorage;
+  private final RoleBoard roles;
   private final PeerId self;
   private final ElectionGuard elections;
   private @Nullable BoltRpcServer server;
@@ -64,12 +78,17 @@ final class RaftGroup {
   private boolean stopped;
 
   RaftGroup(
-      ReplicaConfig config, ReplicaStore store, ReplicaMachine machine, RaftLogStorage logStorage)
+      ReplicaConfig config,
+      ReplicaStore store,
+      ReplicaMachine machine,
+      RaftLogStorage logStorage,
+      RoleBoard roles)
       throws IOException {
     this.config = config;
     this.store = store;
     this.machine = machine;
     this.logStorage = logStorage;
+    this.roles = roles;
     this.self = peer(selfOf(config));
     this.elections = new ElectionGuard(config.elections(), System::nanoTime);
   }
@@ -90,9 +109,57 @@ final class RaftGroup {
                         .formatted(config.group(), config.self(), config.members())));
   }
 
-  /** Starts a group of one, which needs neither admission nor a server. */
-  void startAlone() throws IOException {
-    startNode(config.members());
+  @Override
+  public void submit(ByteBuffer entry, PendingAppend append, long term) {
+    var running = node;
+    if (running == null) {
+      throw new IllegalStateException("JRaft does not run.");
+    }
+    running.apply(new Task(entry, append, term));
+  }
+
+  @Override
+  public CompletableFuture<ReadBarrier> caughtUp() {
+    var running = node;
+    if (running == null) {
+      return CompletableFuture.completedFuture(new ReadBarrier.NotLeader(roles.view().leader()));
+    }
+    var result = new CompletableFuture<ReadBarrier>();
+    running.readIndex(
+        ReadOnlyOption.ReadOnlySafe,
+        NO_CONTEXT,
+        new ReadIndexClosure(BARRIER_TIMEOUT_MILLIS) {
+          @Override
+          public void run(Status status, long index, byte[] context) {
+            result.complete(barrier(status, index));
+          }
+        });
+    return result;
+  }
+
+  private ReadBarrier barrier(Status status, long index) {
+    if (status.isOk()) {
+      return new ReadBarrier.Confirmed(index);
+    }
+    var view = roles.view();
+    return view.leads()
+        ? new ReadBarrier.Failed("Leadership was not confirmed: " + status.getErrorMsg())
+        : new ReadBarrier.NotLeader(view.leader());
+  }
+
+  @Override
+  public long committedIndex() {
+    var running = node;
+    return running == null ? 0 : running.getLastCommittedIndex();
+  }
+
+  @Override
+  public boolean compact(StateImage snapshot) {
+    if (node instanceof NodeImpl running) {
+      RaftSnapshots.compact(running, snapshot);
+      return true;
+    }
+    return false;
   }
 
   /**
@@ -170,10 +237,7 @@ final class RaftGroup {
 
   private VoteFile voteFile() {
     return new VoteFile(
-        store.disk(),
-        config.directory().resolve(VoteFile.NAME),
-        store.log().lastTerm(),
-        config.members().size() == 1);
+        store.disk(), config.directory().resolve(VoteFile.NAME), store.log().lastTerm(), false);
   }
 
   private void startMember(List<Member> first, boolean founding, Progress others)
@@ -243,7 +307,9 @@ final class RaftGroup {
     try {
       node = RaftServiceFactory.createAndInitRaftNode(raftName(config.group()), self, options);
       var service = (AbstractClientService) ((NodeImpl) node).getRpcService();
-      ((PeerClient) service.getRpcClient()).guardVotes(elections::allows);
+      var ballots = (BallotBox) BALLOTS.get((NodeImpl) node);
+      ((PeerClient) service.getRpcClient())
+          .attach(elections::allows, ballots::getLastCommittedIndex);
     } catch (RuntimeException e) {
       NodeManager.getInstance().removeAddress(self.getEndpoint());
       throw new IOException(
@@ -268,8 +334,8 @@ final class RaftGroup {
         (int) Math.max(100, config.elections().timeout().toMillis() * 2 / 3));
     raft.setDisruptorBufferSize(8192);
     raft.setMaxLogsInMemoryBytes(32 << 20);
-    // Each request to a slow follower holds a copy of its entries; the default is 256 requests.
-    raft.setMaxReplicatorInflightMsgs(16);
+    // Three requests are in flight at most, and later entries gather for the next (FollowerPacing).
+    raft.setMaxReplicatorInflightMsgs(2);
     raft.setApplyBatch(128);
     raft.setOpenStatistics(false);
     var timeoutMillis = (int) config.elections().timeout().toMillis();
@@ -345,7 +411,8 @@ final class RaftGroup {
         .orElse(peer.toString());
   }
 
-  void close() {
+  @Override
+  public void close() {
     if (admission != null) {
       admission.close();
     }

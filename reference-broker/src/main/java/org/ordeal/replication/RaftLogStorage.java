@@ -8,11 +8,13 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.state.RaftEntries;
 import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.store.LogRecord;
+import org.ordeal.store.NoSpaceException;
 import org.ordeal.store.SpaceWait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,8 +117,26 @@ final class RaftLogStorage implements LogStorage {
 
   @Override
   public int appendEntries(List<LogEntry> entries) {
-    var records = entries.stream().map(RaftEntries::toRecord).toList();
+    var records = records(entries);
     return succeeds(() -> store.space().untilWritten(() -> append(records))) ? entries.size() : 0;
+  }
+
+  /**
+   * Appends without waiting for room; false on a full disk, after which the call may be repeated.
+   */
+  boolean tryAppend(List<LogEntry> entries) throws IOException {
+    try {
+      append(records(entries));
+      return true;
+    } catch (NoSpaceException e) {
+      return false;
+    }
+  }
+
+  private static List<LogRecord> records(List<LogEntry> entries) {
+    var records = new ArrayList<LogRecord>(entries.size());
+    entries.forEach(entry -> records.add(RaftEntries.toRecord(entry)));
+    return records;
   }
 
   /** Runs a write, and fails the store if the write fails. */

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,7 +19,7 @@ import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The state machine that JRaft drives: applies entries to the store, on one thread. */
+/** The state machine that a {@link Sequencer} drives: applies entries, on one thread at a time. */
 final class ReplicaMachine extends StateMachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaMachine.class);
 
@@ -57,11 +58,7 @@ final class ReplicaMachine extends StateMachineAdapter {
     while (entries.hasNext()) {
       var done = (PendingAppend) entries.done();
       try {
-        var positions =
-            store.apply(entries.getIndex(), entries.getTerm(), entries.getData(), housekeeper);
-        if (done != null) {
-          done.applied(positions);
-        }
+        apply(entries.getIndex(), entries.getTerm(), entries.getData(), done);
       } catch (IOException | RuntimeException e) {
         halt(entries, e);
         return;
@@ -75,6 +72,15 @@ final class ReplicaMachine extends StateMachineAdapter {
     afterBatch();
   }
 
+  /** Applies a committed entry, and tells whoever waits for it here. */
+  void apply(long index, long term, ByteBuffer entry, @Nullable PendingAppend done)
+      throws IOException, InterruptedException {
+    var positions = store.apply(index, term, entry, housekeeper);
+    if (done != null) {
+      done.applied(positions);
+    }
+  }
+
   private void halt(Iterator entries, Exception cause) {
     if (cause instanceof UnrepairedException damage) {
       store.failed(damage);
@@ -85,7 +91,8 @@ final class ReplicaMachine extends StateMachineAdapter {
         new Status(RaftError.ESTATEMACHINE, "An entry cannot be applied: %s", cause.getMessage()));
   }
 
-  private void afterBatch() {
+  /** Begins a checkpoint if one is due. */
+  void afterBatch() {
     var failing = store.checkpoints().failing();
     var units = store.applied().pendingUnits();
 

@@ -3,7 +3,8 @@
  *
  * <p>A {@link org.ordeal.replication.api.Replica} is this node's member of a broker group. In
  * {@code dledger} mode the group has three or more members and the commit log of each <em>is</em>
- * its Raft log; in {@code single} mode the group has one member and everything else is the same.
+ * its Raft log; in {@code single} mode the group has one member, which writes the same files
+ * without JRaft ({@code SoloSequencer}).
  *
  * <p>One message goes: {@link org.ordeal.replication.api.Replica#append} → an entry of the Raft
  * log, written once to the commit log → stable on a majority (fsynced there under {@code

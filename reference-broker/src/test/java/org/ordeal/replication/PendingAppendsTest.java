@@ -26,7 +26,7 @@ class PendingAppendsTest {
               store,
               roles,
               housekeeping,
-              () -> {
+              (_, _, _) -> {
                 throw new IllegalStateException("Refused by the test.");
               });
       var large = List.of(Drafts.draft("T", 0, "x".repeat(1 << 20)));

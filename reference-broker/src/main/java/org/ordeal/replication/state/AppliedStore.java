@@ -49,7 +49,7 @@ public final class AppliedStore implements Closeable {
   record QueueKey(String topic, int queueId) {}
 
   /** Units and keys in memory, about 40 MiB, at which applying waits until they are in files. */
-  private static final int MAX_PENDING = 1_000_000;
+  static final int MAX_PENDING = 1_000_000;
 
   /** Longest name of a file on common file systems, in bytes. */
   private static final int MAX_FILE_NAME = 255;

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.MessageDraft;
@@ -48,6 +49,7 @@ public final class MessageCodec {
 
   static final int MAX_MESSAGES = 0xFFFF;
 
+  private static final Pattern MILLIS = Pattern.compile("[0-9]{1,18}");
   private static final int SYS_FLAG_AT = 36;
   private static final int BORN_HOST_AT = 48;
 
@@ -266,7 +268,7 @@ public final class MessageCodec {
     long tagHash() {
       if (topic.equals(Replica.TIMER_TOPIC)) {
         var time = property("TIMER_OUT_MS");
-        return time == null || !time.matches("[0-9]{1,18}") ? 0 : Long.parseLong(time);
+        return time == null || !MILLIS.matcher(time).matches() ? 0 : Long.parseLong(time);
       }
       var tag = property("TAGS");
       return tag == null || tag.isEmpty() ? 0 : tag.hashCode();
@@ -274,9 +276,13 @@ public final class MessageCodec {
 
     /** Returns the keys, including the unique one. */
     Set<String> keys() {
-      var keys =
-          new HashSet<>(List.of(Objects.requireNonNullElse(property("KEYS"), "").split(" ")));
-      keys.add(Objects.requireNonNullElse(property("UNIQ_KEY"), ""));
+      var unique = Objects.requireNonNullElse(property("UNIQ_KEY"), "");
+      var given = property("KEYS");
+      if (given == null) {
+        return unique.isEmpty() ? Set.of() : Set.of(unique);
+      }
+      var keys = new HashSet<>(List.of(given.split(" ")));
+      keys.add(unique);
       keys.remove("");
       return keys;
     }

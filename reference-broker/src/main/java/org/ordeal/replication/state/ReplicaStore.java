@@ -164,6 +164,25 @@ public final class ReplicaStore implements Closeable {
     }
   }
 
+  /** Applies the rest of the log, all of which is committed in a broker without peers. */
+  public void applyWholeLog() throws IOException {
+    catchUp(log(), applied(), log().lastIndex());
+  }
+
+  /**
+   * Returns whether entries are written and applied without a sync, as far as that is foreseeable.
+   *
+   * @param bytes of their payloads
+   */
+  public boolean takesWithoutWaiting(int bytes, int maxBytes) {
+    var log = log();
+    var end = log.maxPosition();
+    var filled = end - log.segmentBase(end) + 5L * bytes; // With headers, for the shortest entries.
+    return bytes <= maxBytes
+        && filled < config.storage().files().segmentBytes()
+        && applied().pendingUnits() < AppliedStore.MAX_PENDING / 2;
+  }
+
   /** Returns false while damage keeps JRaft from using the log. */
   public boolean isPrepared() {
     return prepared;
