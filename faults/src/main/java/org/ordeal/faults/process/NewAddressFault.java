@@ -2,9 +2,12 @@ package org.ordeal.faults.process;
 
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.Selection;
@@ -27,6 +30,12 @@ public final class NewAddressFault extends ProcessFault {
         "kills nodes, and starts them at other addresses when healed",
         FaultTraits.of(ENDS_PROCESS)
             .worded("{nodes} {was} killed {at}, and moved to another address."));
+  }
+
+  /** A node's address is that of the proxies before it. */
+  @Override
+  public Set<FaultRequirement> needs() {
+    return EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK);
   }
 
   @Override

@@ -32,6 +32,11 @@ public interface Addresses {
         "With aclEnable, a master knows its slaves by their addresses, which only --runtime process keeps apart.");
   }
 
+  /** Returns whether nodes dial each other's real addresses, so that no link has a proxy. */
+  default boolean direct() {
+    return false;
+  }
+
   /** Returns the number to which this node's port is really bound. */
   int bound(PlannedNode node, Port port);
 

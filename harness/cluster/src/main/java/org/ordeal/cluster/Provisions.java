@@ -10,13 +10,26 @@ import org.jspecify.annotations.Nullable;
  * @param upgrade what brokers and NameServers can be restarted with; null for nothing else
  * @param upgraded the cluster whose files the nodes get with that system; null for their own
  * @param upgradeFirst whether the brokers begin with that system, and change to their own later
+ * @param direct whether nodes may dial each other without proxies, so that a latency is the
+ *     broker's own. Only processes can
  */
 public record Provisions(
     @Nullable StoreDisks disks,
     boolean clocks,
     @Nullable SystemUnderTest upgrade,
     @Nullable ClusterSpec upgraded,
-    boolean upgradeFirst) {
+    boolean upgradeFirst,
+    boolean direct) {
+
+  /** Makes provisions with a proxy on every link. */
+  public Provisions(
+      @Nullable StoreDisks disks,
+      boolean clocks,
+      @Nullable SystemUnderTest upgrade,
+      @Nullable ClusterSpec upgraded,
+      boolean upgradeFirst) {
+    this(disks, clocks, upgrade, upgraded, upgradeFirst, false);
+  }
 
   /** Makes provisions for nodes that keep their files. */
   public Provisions(@Nullable StoreDisks disks, boolean clocks, @Nullable SystemUnderTest upgrade) {

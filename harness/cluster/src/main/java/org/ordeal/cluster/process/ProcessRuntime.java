@@ -87,7 +87,10 @@ public final class ProcessRuntime implements ClusterRuntime {
     try {
       SlotAddresses addresses =
           new SlotAddresses(
-              slot.number(), launch.spec(), launch.directory().toAbsolutePath().normalize());
+              slot.number(),
+              launch.spec(),
+              launch.directory().toAbsolutePath().normalize(),
+              launch.provisions().direct());
       Capacity.check(launch.system(), launch.spec(), addresses, launch.directory());
       EmbeddedToxiproxy toxiproxy = EmbeddedToxiproxy.start("127.0.0.1", 0);
       teardown.add(toxiproxy::close);

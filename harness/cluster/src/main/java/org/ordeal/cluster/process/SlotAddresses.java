@@ -10,12 +10,18 @@ import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.faults.PlannedNode;
 
 /** The addresses of a cluster in a slot, as {@link org.ordeal.cluster.process} draws them. */
-record SlotAddresses(int slot, ClusterSpec spec, Path directory) implements Addresses {
+record SlotAddresses(int slot, ClusterSpec spec, Path directory, boolean direct)
+    implements Addresses {
 
   private static final int UNIQUE_BASE = 11_000;
   private static final int UNIQUE_PER_BROKER = 4;
   private static final int UNIQUE_PER_SLOT =
       ClusterSpec.MAX_BROKERS * UNIQUE_PER_BROKER + ClusterSpec.MAX_NAME_SERVERS;
+
+  /** Lays out a cluster with a proxy on every link. */
+  SlotAddresses(int slot, ClusterSpec spec, Path directory) {
+    this(slot, spec, directory, false);
+  }
 
   @Override
   public String bindAddress(PlannedNode node) {
@@ -57,7 +63,7 @@ record SlotAddresses(int slot, ClusterSpec spec, Path directory) implements Addr
 
   @Override
   public int seen(PlannedNode from, PlannedNode to, Port port) {
-    return port.wildcard() ? port.number() : bound(to, port);
+    return port.wildcard() && !direct ? port.number() : bound(to, port);
   }
 
   @Override
@@ -72,6 +78,9 @@ record SlotAddresses(int slot, ClusterSpec spec, Path directory) implements Addr
 
   /** Returns where {@code from} sees {@code to}: the address that its proxies listen on. */
   String viewAddress(PlannedNode from, PlannedNode to, int generation) {
+    if (direct) {
+      return bindAddress(to);
+    }
     int view = 1 + spec.members().indexOf(from) + 80 * (generation / 2);
     return "127.%d.%d.%d".formatted(slot, view, host(to) + 128 * (generation % 2));
   }

@@ -67,7 +67,8 @@ public final class ProxyLinks {
   private final Map<PlannedNode, Integer> generations = new HashMap<>();
 
   /**
-   * Creates every proxy and hosts file. The proxies end with their server.
+   * Creates every hosts file, and every proxy unless the addresses are direct. The proxies end with
+   * their server.
    *
    * @throws EnvironmentException if a proxy cannot listen
    */
@@ -78,6 +79,9 @@ public final class ProxyLinks {
     ToxiproxyClient client = server.client();
     for (PlannedNode from : launch.spec().members()) {
       writeHosts(from);
+      if (addresses.direct()) {
+        continue;
+      }
       for (PlannedNode to : launch.spec().members()) {
         for (Port port : dialled(launch.system(), launch.spec(), from, to)) {
           InetSocketAddress listen =

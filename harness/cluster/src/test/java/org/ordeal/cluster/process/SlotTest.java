@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Port;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -54,6 +56,19 @@ class SlotTest {
           .isInstanceOf(EnvironmentException.class)
           .hasMessageContaining("n1 needs the port 10911");
     }
+  }
+
+  @Test
+  void shouldLeadDirectAddressesToTheRealPorts(@TempDir Path directory) {
+    var from = THREE.members().get(0);
+    var to = THREE.members().get(1);
+    Port raft = new Port("raft", 40911, Port.Protocol.REMOTING, Set.of(), Port.Binding.WILDCARD);
+    SlotAddresses direct = new SlotAddresses(7, THREE, directory, true);
+    SlotAddresses proxied = new SlotAddresses(7, THREE, directory);
+
+    assertThat(direct.host(from, to)).isEqualTo(direct.bindAddress(to));
+    assertThat(direct.seen(from, to, raft)).isEqualTo(direct.bound(to, raft));
+    assertThat(proxied.host(from, to)).isNotEqualTo(proxied.bindAddress(to));
   }
 
   @Test

@@ -333,6 +333,18 @@ public record RunPlan(
   }
 
   /**
+   * Returns whether the nodes dial each other without proxies, which would distort a measurement of
+   * speed. Faults of the network, the taps on a program and access by address all need proxies.
+   */
+  public boolean dialsDirectly() {
+    return request.load().measuresSpeed()
+        && request.cluster().runtime().equals("process")
+        && request.load().program() == null
+        && !needs.requirements().containsKey(FaultRequirement.NETWORK)
+        && !new ClusterSecurity(spec).signed();
+  }
+
+  /**
    * Returns the request for a load of all clients together.
    *
    * @param rate operations a second

@@ -9,6 +9,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.ClusterSpec.JvmProfile;
 import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
@@ -65,7 +66,14 @@ public final class SettingChanges {
 
     add(!security.tls().isEmpty(), HarnessSetting.PROXY_TLS);
     boolean apache = traits.lineage() == Lineage.APACHE;
-    add(apache, HarnessSetting.BROKER_HEAP, HarnessSetting.SERVER_HEAP, HarnessSetting.PROXY_HEAP);
+    boolean speed = apache && spec.jvms() == JvmProfile.SPEED;
+    Stream.of(NodeKind.BROKER, NodeKind.PROXY)
+        .filter(_ -> speed)
+        .flatMap(kind -> spec.members(kind).stream())
+        .forEach(node -> add(node, "JVM heap=2g (was yours)", "the run measures speed"));
+    add(apache && !speed, HarnessSetting.BROKER_HEAP);
+    add(apache, HarnessSetting.SERVER_HEAP);
+    add(apache && !speed, HarnessSetting.PROXY_HEAP);
     add(apache && spec.controllerType() == ControllerType.DLEDGER, HarnessSetting.CONTROLLER_FILES);
     add(apache, security.tls().isEmpty() ? HarnessSetting.NO_TLS : HarnessSetting.CERTIFICATES);
     add(spec.tuned(), HarnessSetting.PROXY_TIMES, HarnessSetting.PROXY_RENEWAL);

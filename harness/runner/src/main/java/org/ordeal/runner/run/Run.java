@@ -153,8 +153,10 @@ public final class Run {
     }
     Origin origin =
         Origin.here(invocation.command(), Instant.ofEpochMilli(clock.startMillis()))
-            .forJob(invocation.job())
-            .withToxiproxy(context.runtime().obtainToxiproxy(progress::log));
+            .forJob(invocation.job());
+    if (!plan.dialsDirectly()) {
+      origin = origin.withToxiproxy(context.runtime().obtainToxiproxy(progress::log));
+    }
     RunInfo info = plan.describe(origin, context.system(), upgrade);
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try {
@@ -249,7 +251,8 @@ public final class Run {
             context.upgrade(),
             plan.upgraded(),
             plan.schedule().faults().stream()
-                .anyMatch(fault -> fault.attributes().containsKey(RestartFault.FROM))),
+                .anyMatch(fault -> fault.attributes().containsKey(RestartFault.FROM)),
+            plan.dialsDirectly()),
         progress::log);
   }
 
