@@ -18,6 +18,7 @@ import org.ordeal.cli.bench.BrokerSpeed.Side;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunInfo.Setup;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunDirectory;
@@ -43,8 +44,10 @@ public final class ObserverEffect {
 
   private ObserverEffect() {}
 
-  /** The figures of one side; the rate is NaN without a steady state. */
-  private record SpeedFigures(double perSecond, Histogram nanos) {
+  /**
+   * The figures of one side. Without a steady state, the rate is that of the warm-up's last third.
+   */
+  private record SpeedFigures(double perSecond, boolean steady, Histogram nanos) {
     double millis(double percentile) {
       return nanos.getValueAtPercentile(percentile) / 1e6;
     }
@@ -52,9 +55,7 @@ public final class ObserverEffect {
     String describe() {
       return "%s; at %d a second, median %.2f ms, p99 %.2f ms, of %d sends"
           .formatted(
-              Double.isNaN(perSecond)
-                  ? "NO STEADY STATE"
-                  : "%.0f sends a second".formatted(perSecond),
+              "%.0f sends a second%s".formatted(perSecond, steady ? "" : " (NO STEADY STATE)"),
               MODEST_RATE,
               millis(50),
               millis(99),
@@ -80,12 +81,11 @@ public final class ObserverEffect {
         System.out.printf("%s %s with Ordeal: %s%n", topology, flush, with.describe());
         SpeedFigures without = bare(run, hosts);
         System.out.printf("%s %s without: %s%n", topology, flush, without.describe());
-        double throughput = with.perSecond / without.perSecond;
-        if (!Double.isNaN(throughput)) {
-          System.out.printf(
-              "ratios: throughput %.2f (goal: at least 0.7), median %.2f (goal: at most 1.5)%n",
-              throughput, with.millis(50) / without.millis(50));
-        }
+        System.out.printf(
+            "ratios: throughput %.2f (goal: at least 0.9), median %.2f (goal: at most 1.1)%s%n",
+            with.perSecond / without.perSecond,
+            with.millis(50) / without.millis(50),
+            with.steady && without.steady ? "" : "; give a longer warm-up for a steady state");
       }
     }
     System.exit(0); // The client leaves threads.
@@ -109,9 +109,11 @@ public final class ObserverEffect {
       throw new IllegalStateException("The run ended with the exit code " + code);
     }
     RunDirectory run = RunDirectory.existing(store.resolve("latest"));
-    Long carried = run.info().setup().carriedPerSecond();
+    Setup setup = run.info().setup();
     return new SpeedFigures(
-        carried == null ? Double.NaN : carried.doubleValue(),
+        Objects.requireNonNullElse(
+            setup.carriedPerSecond(), Objects.requireNonNull(setup.warmUp()).perSecond()),
+        run.info().reachedSteadyState(),
         Objects.requireNonNull(LatencySummary.read(run.latency()).phases("send").get("before")));
   }
 
@@ -126,8 +128,10 @@ public final class ObserverEffect {
             21_000);
     try {
       side.producer().setRetryTimesWhenSendFailed(0);
+      SteadyRate rate = throughput(side, Objects.requireNonNull(run.load().warmUp()));
       return new SpeedFigures(
-          throughput(side, Objects.requireNonNull(run.load().warmUp())),
+          rate.steadyPerSecond().orElse(rate.lastThirdPerSecond()),
+          rate.steadyPerSecond().isPresent(),
           latency(side, run.load().time()));
     } finally {
       side.producer().shutdown();
@@ -135,7 +139,7 @@ public final class ObserverEffect {
     }
   }
 
-  private static double throughput(Side side, Duration max) {
+  private static SteadyRate throughput(Side side, Duration max) {
     SteadyRate rate = new SteadyRate();
     AtomicLong done = new AtomicLong();
     AtomicBoolean over = new AtomicBoolean();
@@ -156,7 +160,7 @@ public final class ObserverEffect {
       over.set(true);
     }
     System.err.printf("  the warm-up ended at %.0f operations a second%n", rate.perSecond());
-    return rate.steadyPerSecond().orElse(Double.NaN);
+    return rate;
   }
 
   /** Returns the times of the acknowledged sends, from when they were due. */
