@@ -50,8 +50,8 @@ class BadInputTest {
     assertThat(run("--like", file, "--faults", "kill", "--dry-run")).as(err.toString()).isZero();
     assertThat(out.toString() + err)
         .contains("From your files: single with SYNC_FLUSH", "the number of NameServers");
-    assertThat(run("--like", file, "--flush", "async", "--dry-run")).isEqualTo(64);
-    assertThat(err.toString()).contains("--like and --flush cannot be combined");
+    assertThat(run("--like", file, "--topology", "single", "--dry-run")).isEqualTo(64);
+    assertThat(err.toString()).contains("--topology cannot be combined with files");
   }
 
   @Test

@@ -251,9 +251,9 @@ class CommandLineTest {
   @CsvSource({
     "run --spec defect:rocketmq-270, Did you mean rocketmq-2706",
     "run --spec defect:rocketmq-7523, conformance --case=sending/first --property=",
-    "matrix --like conf --flush sync, --like and --flush cannot be combined",
-    "cluster up --like conf --topology single, --like and --topology cannot be combined",
-    "explore --like conf --topology single, --like and --topology cannot be combined",
+    "matrix --like conf --property flushDiskType=SYNC_FLUSH --flush sync --flush async, is given twice",
+    "cluster up --like conf --topology single, --topology cannot be combined with files",
+    "explore --like conf --topology single, --topology cannot be combined with files",
     "help fault, Did you mean faults?",
     "cluster inject kill@x, does not set an attribute",
     "cluster inject kill:master --store no/such, No cluster runs in no/such/cluster"

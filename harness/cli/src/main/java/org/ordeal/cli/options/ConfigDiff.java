@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.RocketmqProvider;
@@ -51,12 +52,12 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
       ParseResult given,
       boolean grpc,
       boolean oneGroup) {
-    for (String option : List.of("--topology", "--flush")) {
-      if (given.hasMatchedOption(option)) {
-        throw new UsageException(
-            "--like and %s cannot be combined: the files already describe the cluster."
-                .formatted(option));
-      }
+    if (given.hasMatchedOption("--topology")) {
+      throw new UsageException(
+          "--topology cannot be combined with files: they already describe the cluster.");
+    }
+    if (given.hasMatchedOption("--flush")) {
+      overrideFlush(tested);
     }
     List<String> caveats = new ArrayList<>();
     if (!given.hasMatchedOption("--system")) {
@@ -119,14 +120,17 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
     errors(paths, system.release()).ifPresent(caveats::add);
 
     String summary =
-        "From your files: %s with %s, %d of %d groups of %d brokers%s."
+        "From your files: %s with %s, %d of %d groups of %d brokers%s.%s"
             .formatted(
                 files.topology(),
-                tested.flush.property(),
+                files.flush().property(),
                 size.groups,
                 files.sizes().size(),
                 size.nodes,
-                servers == 0 ? "" : ", %d NameServers".formatted(size.nameServers));
+                servers == 0 ? "" : ", %d NameServers".formatted(size.nameServers),
+                tested.single.containsKey("flushDiskType")
+                    ? " The command line sets the flush mode."
+                    : "");
     Map<String, String> properties = tested.properties();
     if (Configuration.standaloneControllers(files.master().controllers())) {
       properties.putIfAbsent(Configuration.EMBEDDED_CONTROLLERS, "false");
@@ -142,6 +146,18 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
                     "Ordeal sets addresses, ports, paths and the cluster's name. Brokers: ",
                     "."));
     return new ConfigDiff(cluster, List.of(summary, hosts), caveats);
+  }
+
+  /** Lays {@code --flush} over every broker's file, as the property does. */
+  private static void overrideFlush(SystemOptions tested) {
+    Map<String, String> properties = new TreeMap<>(tested.single);
+    String other = properties.put("flushDiskType", tested.flush.property());
+    if (other != null && !other.strip().equals(tested.flush.property())) {
+      throw new UsageException(
+          "--flush %s contradicts --property flushDiskType=%s: give one of them."
+              .formatted(tested.flush, other));
+    }
+    tested.single = properties;
   }
 
   /** Returns what a run assumes because the files do not say it, a sentence each. */

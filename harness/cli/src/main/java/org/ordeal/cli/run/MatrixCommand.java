@@ -81,7 +81,7 @@ public final class MatrixCommand extends Subcommand {
       paramLabel = "MODE",
       split = ",",
       defaultValue = "sync,async",
-      description = "Flush modes. Default: sync,async.")
+      description = "Flush modes. Default: sync,async; with --like, that of the files.")
   private List<Flush> flushes = List.of(Flush.values());
 
   @Option(
@@ -261,17 +261,23 @@ public final class MatrixCommand extends Subcommand {
     return Files.isDirectory(path.resolve(MATRIX)) ? path.resolve(MATRIX) : path;
   }
 
-  /** Returns the cluster of {@code --like}, and makes it the only row. */
+  /** Returns the cluster of {@code --like}, and makes it the only topology. */
   private Servers adopt(Console console) {
     SystemOptions tested = new SystemOptions();
     tested.system = build.system;
     tested.single = build.single;
+    tested.flush = flushes.getFirst();
+    if (flushes.size() > 1
+        && given("--flush")
+        && tested.properties().containsKey("flushDiskType")) {
+      throw new UsageException("flushDiskType is given twice: drop --flush, or the property.");
+    }
     Servers adopted = like.adopt(tested, new SizeOptions(), workload);
     build.system = tested.system;
     like.messages().forEach(console::log);
     like.caveats(build.system).forEach(console::log);
     topologies = List.of(tested.topology);
-    flushes = List.of(tested.flush);
+    flushes = given("--flush") ? flushes : List.of(tested.flush);
     return adopted;
   }
 

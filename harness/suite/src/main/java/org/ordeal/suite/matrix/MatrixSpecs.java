@@ -155,11 +155,14 @@ public record MatrixSpecs(RunSpec common, boolean hardened, boolean ownCluster) 
   private RunSpec request(MatrixCell cell, long seed) {
     // One controller alone could not fail over.
     int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
-    Map<String, String> given = common.cluster().properties();
+    Map<String, String> given = new HashMap<>(common.cluster().properties());
+    if (ownCluster && cell.flush() != common.cluster().flush()) {
+      given.put("flushDiskType", cell.flush().property()); // overrides every broker's file
+    }
     Servers cluster =
         !ownCluster
             ? Servers.of(cell.topology(), cell.flush()).withNameServers(nameServers)
-            : common.cluster();
+            : common.cluster().withMode(cell.topology(), cell.flush());
     return common
         .withCluster(
             cluster

@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.RunPlan;
 
 @Tag("generated")
@@ -33,6 +37,24 @@ class MatrixSpecsTest {
         new MatrixSpecs(usual.withCluster(usual.cluster().withNodes(5)), false, true);
 
     assertThat(five.plan(cell, 1).spec().nodes()).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SYNC, SYNC", "SYNC, ASYNC", "ASYNC, SYNC"})
+  void shouldLayTheFlushModeOfACellOverTheUsersFiles(Flush stated, Flush wanted) {
+    NodeFile file =
+        new NodeFile(
+            "a.conf", "a", Map.of("flushDiskType", stated.property()), Map.of(), List.of());
+    Servers own = Servers.of(Topology.SINGLE, stated).withFiles(Map.of("n0", file), true);
+    RunSpec common = RunSpec.of("durability").withSystem("rocketmq:5.1.0").withCluster(own);
+
+    RunPlan plan =
+        new MatrixSpecs(common, false, true)
+            .plan(new MatrixCell(Topology.SINGLE, wanted, "kill"), 1);
+
+    assertThat(plan.configuration().flush()).isEqualTo(wanted);
+    assertThat(plan.spec().properties(plan.spec().members(NodeKind.BROKER).getFirst()))
+        .containsEntry("flushDiskType", wanted.property());
   }
 
   @ParameterizedTest
