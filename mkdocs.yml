@@ -41,7 +41,7 @@ nav:
   - How to:
       - Your cluster: [how-to/lint.md, how-to/settings.md, how-to/security.md, how-to/audit.md, how-to/incident.md, how-to/kubernetes.md]
       - Find bugs: [how-to/acknowledgements.md, how-to/faults.md, how-to/spec.md, how-to/schedules.md, how-to/explore.md, how-to/reproduce.md, how-to/conformance.md, how-to/exec.md, how-to/histories.md]
-      - Release: [how-to/chaos.md, how-to/policy.md, how-to/coverage.md, how-to/summary.md, how-to/matrix.md, how-to/speed.md]
+      - Release: [how-to/chaos.md, how-to/policy.md, how-to/coverage.md, how-to/summary.md, how-to/matrix.md, how-to/compare.md, how-to/speed.md]
       - By hand: [how-to/cluster.md, how-to/program.md, how-to/services.md, how-to/dashboard.md, how-to/containers.md]
   - Reference:
       - reference/commands.md

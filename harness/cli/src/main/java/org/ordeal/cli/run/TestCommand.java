@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,7 +34,9 @@ import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.configuration.Values;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ProgramSpec;
@@ -45,12 +49,15 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.program.SampleSender;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.suite.Testbed;
+import org.ordeal.suite.events.ClusterVariant;
+import org.ordeal.suite.events.ComparisonResults;
 import org.ordeal.suite.events.EventSuite;
 import org.ordeal.suite.events.EventSuite.SuiteResult;
 import org.ordeal.suite.events.Fix;
 import org.ordeal.suite.events.TestEvent;
 import org.ordeal.suite.events.TestReport;
 import org.ordeal.suite.events.TestReport.TestedCluster;
+import org.ordeal.suite.events.VariantComparison;
 import org.ordeal.workloads.RehearsalWorkload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +67,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal test}: the one command for an operator. */
 @Command(
     name = "test",
+    preprocessor = VariantOptions.FlushModes.class,
     description = {
       "Says what a cluster like yours loses when things go wrong.",
       "Lints the files, and starts a cluster like them on Apache RocketMQ: the version that they"
@@ -71,6 +79,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  ordeal test conf/",
+      "  ordeal test conf/ --flush sync,async",
       "  ordeal test conf/ --fix",
       "  ordeal test conf/ --instances 2 -- java -jar shop.jar",
       "  ordeal test conf/ --to new-conf/",
@@ -144,6 +153,7 @@ public final class TestCommand extends Subcommand {
       description = "Your services as load.program, in JSON. Options override it.")
   private @Nullable Path file;
 
+  @Mixin private VariantOptions vary;
   @Mixin private RolloutOption to;
   @Mixin private SystemOptions tested;
   @Mixin private LikeOption like;
@@ -168,6 +178,10 @@ public final class TestCommand extends Subcommand {
   }
 
   private int execute(Console console, SummaryOutput output) {
+    if (vary.compares()) {
+      return compare(console, output);
+    }
+    refuse("needs --flush sync,async or --vary", "--trials");
     ProgramSpec program = program();
     if (program != null && program.samples() != null) {
       SampleSender.read(program.samples(), 0); // Refuses a wrong file before a cluster starts.
@@ -176,18 +190,7 @@ public final class TestCommand extends Subcommand {
     tested.defaults = true;
     Servers servers = like.adopt(tested, size, WORKLOAD).withRuntime(trial.runtime);
     TestedFiles files = TestedFiles.read(like.files);
-    RunSpec present =
-        RunSpec.of(WORKLOAD)
-            .withSystem(tested.system)
-            .withCluster(servers)
-            .withProgram(program)
-            .withClients(clients(servers, program))
-            .withRate(trial.rate)
-            .withFullLoad(trial.fullLoad)
-            .withWarmUp(trial.warmUp)
-            .withRecovery(
-                program == null || given("--recovery") ? trial.recovery : PROGRAM_RECOVERY)
-            .withSeed(seed);
+    RunSpec present = cluster(WORKLOAD, servers, program);
     RunSpec cluster =
         to.addTo(
             present, like.files, given("--nodes") ? servers.groupSize() : 0, given("--groups"));
@@ -199,10 +202,13 @@ public final class TestCommand extends Subcommand {
     } else if (events.contains(TestEvent.CHANGE)) {
       throw new UsageException("The event upgrade needs --to, with the new files or release.");
     }
-    RunPlan plan = Testbed.planHere(cluster);
+    if (trial.warmUp != null) {
+      TestEvent.planSpeed(cluster); // Refuses a wrong warm-up before a cluster starts.
+    }
+    RunPlan plan = Testbed.planHere(cluster.withWarmUp(null));
     console.naming(servers.names());
     Testbed testbed = output.testbed();
-    TestedCluster subject = subject(plan, testbed);
+    TestedCluster subject = subject(List.of(plan), testbed, tested.flush.property());
     Consumer<String> preview = dryRun ? console::summary : console::log;
     preview.accept(subject.title());
     Stream.concat(like.messages().stream(), subject.caveats().stream()).forEach(preview);
@@ -210,7 +216,11 @@ public final class TestCommand extends Subcommand {
     // change restarts every server twice.
     long seconds =
         (events.size() + (program == null ? 3L : 1L) + (cluster.rollout() == null ? 0 : 2))
-            * (30 + 6L * size.groups * servers.groupSize());
+                * (30 + 6L * size.groups * servers.groupSize())
+            + (trial.warmUp == null ? 0 : TestEvent.speedTime(cluster).toSeconds());
+    if (trial.warmUp != null) {
+      events = Stream.concat(events.stream(), Stream.of(TestEvent.SPEED)).toList();
+    }
     preview.accept(
         "Events: %s. Expect about %d min on two processors%s."
             .formatted(
@@ -246,8 +256,96 @@ public final class TestCommand extends Subcommand {
           if (json) {
             console.result(Documents.text(report));
           }
-          return output.print(report.summary(store.path()));
+          var settings = Map.of(tested.topology.label(), TestReport.settings(cluster));
+          return output.print(report.summary(store.path()).withSettings(settings));
         });
+  }
+
+  private RunSpec cluster(String workload, Servers servers, @Nullable ProgramSpec program) {
+    return RunSpec.of(workload)
+        .withSystem(tested.system)
+        .withCluster(servers)
+        .withProgram(program)
+        .withClients(clients(servers, program))
+        .withRate(trial.rate)
+        .withFullLoad(trial.fullLoad)
+        .withWarmUp(trial.warmUp)
+        .withRecovery(program == null || given("--recovery") ? trial.recovery : PROGRAM_RECOVERY)
+        .withSeed(seed);
+  }
+
+  private int compare(Console console, SummaryOutput output) {
+    refuse("cannot be part of a comparison", "--fix", "--to", "--spec", "--full-load");
+    if (commandLine().contains("--") || program() != null) {
+      throw new UsageException("A comparison runs no program: test each variant on its own.");
+    }
+    events = given("--events") ? events : TestEvent.COMPARED;
+    if (events.contains(TestEvent.ACKS) || events.contains(TestEvent.CHANGE)) {
+      throw new UsageException("The events acks and upgrade cannot be part of a comparison.");
+    }
+    List<ClusterVariant> variants = variants();
+    List<RunPlan> plans =
+        variants.stream().map(VariantComparison::forEvents).map(Testbed::planHere).toList();
+    variants.forEach(variant -> TestEvent.planSpeed(variant.cluster()));
+    console.naming(variants.getFirst().cluster().cluster().names());
+    Testbed testbed = output.testbed();
+    List<String> names = variants.stream().map(ClusterVariant::name).toList();
+    TestedCluster subject = subject(plans, testbed, String.join(" against ", names));
+    var comparison =
+        new VariantComparison(
+            testbed, new Invocation(commandLine(), store.path()), variants, events, vary.trials());
+    Consumer<String> preview = dryRun ? console::summary : console::log;
+    preview.accept(subject.title());
+    Stream.concat(like.messages().stream(), subject.caveats().stream()).forEach(preview);
+    preview.accept(
+        "Events: %s; each once on a real cluster%s. Then speed. Expect about %d min on two processors."
+            .formatted(
+                events.stream().map(TestEvent::title).collect(joining(", ")),
+                comparison.simulates() ? ", and many times simulated" : "",
+                Math.ceilDiv(comparison.expectedTime().toSeconds(), 60)));
+    if (dryRun) {
+      return (subject.broken() ? ExitCode.INCONCLUSIVE : ExitCode.PASS).number();
+    }
+    output.update(Summary.empty(subject.title()));
+    return console.interruptible(
+        "The comparison was interrupted.",
+        () -> {
+          ComparisonResults results = comparison.run(part -> output.update(part.summary(subject)));
+          if (json) {
+            console.result(Documents.text(results.document(subject)));
+          }
+          return output.print(results.summary(subject));
+        });
+  }
+
+  /** Reads the files once for each variant, as if its values were given as options. */
+  private List<ClusterVariant> variants() {
+    like.files = Stream.concat(conf.stream(), like.files.stream()).toList();
+    tested.defaults = true;
+    Map<String, String> common = tested.single;
+    Map<String, String> fixed = new HashMap<>(KnownKeys.spelling("", common));
+    if (given("--flush")) {
+      fixed.put(VariantOptions.FLUSH, tested.flush.property());
+    }
+    List<ClusterVariant> variants = new ArrayList<>();
+    for (Map<String, String> values : vary.variants(fixed)) {
+      tested.single = new HashMap<>(common);
+      tested.single.putAll(values);
+      String mode = values.get(VariantOptions.FLUSH);
+      if (mode != null) {
+        tested.flush = Values.flush(mode);
+      }
+      Servers servers =
+          like.adopt(tested, size, VariantComparison.WORKLOAD).withRuntime(trial.runtime);
+      if (servers.simulated()) {
+        throw new UsageException(
+            "A comparison needs real runs, and adds simulated ones by itself: drop --runtime.");
+      }
+      variants.add(
+          new ClusterVariant(
+              VariantOptions.name(values), cluster(VariantComparison.WORKLOAD, servers, null)));
+    }
+    return variants;
   }
 
   /** Counts the program's client nodes, and one of Ordeal's on each side of a partition. */
@@ -308,7 +406,8 @@ public final class TestCommand extends Subcommand {
     return fields;
   }
 
-  private TestedCluster subject(RunPlan plan, Testbed testbed) {
+  private TestedCluster subject(List<RunPlan> plans, Testbed testbed, String variant) {
+    RunPlan plan = plans.getFirst();
     String release = plan.traits().release();
     RunPlan next = Testbed.plan(plan.request().rolledOut());
     List<LintIssue> mistakes =
@@ -323,34 +422,13 @@ public final class TestCommand extends Subcommand {
     testbed.noting(Stream.concat(linted, like.notes().stream()).toList());
     List<String> caveats =
         new ArrayList<>(testbed.notes(plan).stream().map(Note::message).toList());
-    Stream.of(plan, next).flatMap(TestCommand::defects).distinct().forEach(caveats::add);
-    caveats.addAll(testbed.changes(plan));
-    if (events.contains(TestEvent.ACKS)) {
-      HarnessSetting row = HarnessSetting.UNDER_HOLDS;
-      caveats.add(
-          "Changed for the acknowledgements, unless you set it, since %s: %s=%s."
-              .formatted(row.reason(), row.key(), row.value()));
-    }
-    if (plan.spec().proxies() > 0) {
-      caveats.add("The table and the producer with Apache's defaults go past the proxy.");
-    }
-    if (plan.request().rollout() != null) {
-      caveats.add(
-          "The change leads to %s, %s mode, %s."
-              .formatted(
-                  next.traits().title(), next.spec().topology(), next.spec().flush().property()));
-      caveats.addAll(testbed.changes(next).stream().filter(one -> !caveats.contains(one)).toList());
-    }
-    caveats.add(
-        !plan.instances().isEmpty()
-            ? programCaveat(plan)
-            : "Only these features are tested: %s. For the others, use 'ordeal run' with --like."
-                .formatted(String.join(", ", plan.workload().features())));
-    if (plan.store().pastBytes(plan.configuration()) == 0 && plan.instances().isEmpty()) {
-      caveats.add(
-          "No file expires in this test: the load is too heavy for small files, or the settings of the store forbid them.");
-    }
-    caveats.add("Each event is tried once, so a rare failure may not show.");
+    Stream.of(plans, List.of(next))
+        .limit(plan.request().rollout() == null ? 1 : 2)
+        .flatMap(TestCommand::defects)
+        .distinct()
+        .forEach(caveats::add);
+    caveats.addAll(changes(plans, next, testbed));
+    caveats.addAll(limits(plan));
     int brokers = plan.spec().brokers().size();
     return new TestedCluster(
         "%s, %s mode, %s%s, %s%s"
@@ -359,7 +437,7 @@ public final class TestCommand extends Subcommand {
                 tested.topology,
                 Plurals.counted(brokers, "broker"),
                 size.groups == 1 ? "" : " in %d groups".formatted(size.groups),
-                tested.flush.property(),
+                variant,
                 like.files.isEmpty()
                     ? ""
                     : like.files.stream().map(Path::toString).collect(joining(" ", " (", ")"))),
@@ -371,12 +449,67 @@ public final class TestCommand extends Subcommand {
         caveats);
   }
 
-  private static Stream<String> defects(RunPlan plan) {
-    var own =
-        plan.spec().members(NodeKind.BROKER).stream()
-            .map(node -> Configuration.of(plan.spec().topology(), plan.spec().properties(node)));
-    var all = Stream.concat(Stream.of(plan.configuration()), own).toList();
-    return DefectList.of(plan.traits(), all, plan.spec().proxies() > 0).stream()
+  /** Returns the changes that the test makes to the settings of all variants, a sentence each. */
+  private List<String> changes(List<RunPlan> plans, RunPlan next, Testbed testbed) {
+    RunPlan plan = plans.getFirst();
+    List<String> common = testbed.changes(plan);
+    List<String> changes = new ArrayList<>(common);
+    plans.forEach(variant -> changes.retainAll(testbed.changes(variant)));
+    if (events.contains(TestEvent.ACKS)) {
+      HarnessSetting row = HarnessSetting.UNDER_HOLDS;
+      changes.add(
+          "Changed for the acknowledgements, unless you set it, since %s: %s=%s."
+              .formatted(row.reason(), row.key(), row.value()));
+    }
+    if (trial.warmUp != null || vary.compares()) {
+      testbed.changes(TestEvent.planSpeed(plan.request())).stream()
+          .filter(one -> !common.contains(one))
+          .forEach(one -> changes.add("For the speed only: " + one));
+    }
+    if (plan.request().rollout() != null) {
+      changes.add(
+          "The change leads to %s, %s mode, %s."
+              .formatted(
+                  next.traits().title(), next.spec().topology(), next.spec().flush().property()));
+      testbed.changes(next).stream().filter(one -> !common.contains(one)).forEach(changes::add);
+    }
+    return changes;
+  }
+
+  /** Returns the limits of the test, a sentence each. */
+  private List<String> limits(RunPlan plan) {
+    if (vary.compares()) {
+      return List.of(
+          "Only plain sends and reads are compared. Test your choice with 'ordeal test' too.");
+    }
+    List<String> limits = new ArrayList<>();
+    if (plan.spec().proxies() > 0) {
+      limits.add("The table, the speed and the producer with Apache's defaults go past the proxy.");
+    }
+    limits.add(
+        !plan.instances().isEmpty()
+            ? programCaveat(plan)
+            : "Only these features are tested: %s. For the others, use 'ordeal run' with --like."
+                .formatted(String.join(", ", plan.workload().features())));
+    if (plan.store().pastBytes(plan.configuration()) == 0 && plan.instances().isEmpty()) {
+      limits.add(
+          "No file expires in this test: the load is too heavy for small files, or the settings of the store forbid them.");
+    }
+    limits.add("Each event is tried once, so a rare failure may not show.");
+    return limits;
+  }
+
+  /** Returns the known defects of plans that have one release. */
+  private static Stream<String> defects(List<RunPlan> plans) {
+    List<Configuration> all = new ArrayList<>();
+    for (RunPlan plan : plans) {
+      all.add(plan.configuration());
+      for (var node : plan.spec().members(NodeKind.BROKER)) {
+        all.add(Configuration.of(plan.spec().topology(), plan.spec().properties(node)));
+      }
+    }
+    RunPlan first = plans.getFirst();
+    return DefectList.of(first.traits(), all, first.spec().proxies() > 0).stream()
         .map(LintIssue::text);
   }
 

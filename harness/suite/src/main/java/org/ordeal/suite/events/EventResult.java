@@ -69,7 +69,7 @@ public record EventResult(
     UNPROVEN(RowStatus.UNKNOWN, "had an unknown result"),
     NOT_TRIED(RowStatus.NOT_RUN, "could not be tested"),
     KEPT(RowStatus.PASS, ""),
-    /** The table of acknowledgements contradicts no guarantee. */
+    /** A measurement of acknowledgements or of speed contradicts no guarantee. */
     MEASURED(RowStatus.PASS, "");
 
     /** The predicate of such events in a headline; empty if they are no news. */
@@ -140,6 +140,10 @@ public record EventResult(
     if (event.equals(TestEvent.ACKS) && round.verdict() == Verdict.PASS) {
       return open(
           event, EventStatus.MEASURED, "no OK came earlier than these settings allow", report);
+    }
+    if (event.equals(TestEvent.SPEED) && round.verdict() == Verdict.PASS) {
+      String all = Figures.count(round.messages().acknowledged());
+      return open(event, EventStatus.MEASURED, "lost none of " + all, report);
     }
     long missing = round.missingMessages() - round.messages().undecided();
     boolean allRead =
@@ -232,8 +236,7 @@ public record EventResult(
   }
 
   private static boolean outlastsFault(WritesAfterFault outage) {
-    return outage.fault().effectNanos() + outage.nanos() - NOTABLE_NANOS
-        > outage.fault().lastNanos();
+    return outage.resumedNanos() - NOTABLE_NANOS > outage.fault().lastNanos();
   }
 
   /**
@@ -253,6 +256,11 @@ public record EventResult(
     return outcome.verdict == Verdict.PASS
         ? as(lost ? EventStatus.LOST : outcome, text, advice, remedy)
         : as(outcome, what, advice, remedy);
+  }
+
+  /** Puts the speed of its run before the text. */
+  EventResult with(ClusterSpeed speed) {
+    return with(outcome, speed.describe() + "; " + what, advice, clients);
   }
 
   /** Returns the result with the user's names for brokers. */

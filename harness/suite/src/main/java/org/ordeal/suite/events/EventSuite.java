@@ -52,7 +52,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
    *
    * @param events one for each event that was asked for
    * @param runs the whole runs, of which the events are rounds
-   * @param cost as the first cluster with events measured it; null where none ran
+   * @param cost as {@link TestEvent#SPEED} measured it; null without that run
    * @param program the effect of each event on the user's program, in order; empty without one
    */
   public record SuiteResult(
@@ -125,6 +125,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
   public SuiteResult run(RunSpec cluster, Collection<TestEvent> events) {
     Map<TestEvent, EventResult> results = new TreeMap<>();
     List<RunOutcome> runs = new ArrayList<>();
+    List<RunCost> costs = new ArrayList<>();
     Set<RunOutcome> all = new LinkedHashSet<>();
     Map<TestEvent, ProgramResult> program = new TreeMap<>();
     Map<Path, History> histories = new HashMap<>();
@@ -143,6 +144,8 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                   if (event.equals(TestEvent.ACKS)
                       && outcome.results().messages().acknowledged() > 0) {
                     outcome.results().acknowledgements().lines().forEach(testbed::log);
+                  } else if (event.equals(TestEvent.SPEED)) {
+                    costs.add(RunCost.of(outcome.run().directory(), outcome.results()));
                   } else {
                     runs.add(outcome.run());
                     ProgramResult.in(outcome.results()).ifPresent(seen -> program.put(event, seen));
@@ -183,7 +186,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     return new SuiteResult(
         List.copyOf(results.values()),
         all.stream().map(run -> summarized(cluster.cluster(), run)).toList(),
-        runs.isEmpty() ? null : RunCost.of(runs.getFirst().directory(), runs.getFirst().results()),
+        costs.isEmpty() ? null : costs.getFirst(),
         program);
   }
 
@@ -222,6 +225,11 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
       long from = own.getFirst().startNanos();
 
       result = result.seenBy(ClientImpact.of(history, from, until));
+    }
+    ClusterSpeed speed =
+        event.equals(TestEvent.SPEED) ? ClusterSpeed.of(outcome.run().directory()) : null;
+    if (speed != null) {
+      result = result.with(speed);
     }
     result = result.despite(event.risks(plan)).named(plan.request().cluster().names());
     result = program == null ? result : result.with(program);

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.holds.HoldTrial;
@@ -32,8 +35,8 @@ import org.ordeal.verdict.guarantee.Guarantees;
 
 /**
  * A row of {@code ordeal test}: one trial of any fault of the {@link FaultCatalogue}, or {@link
- * #ACKS}. The constants are the faults that operators fear most. Events are ordered as they run:
- * those that may leave a cluster damaged come last.
+ * #ACKS} or {@link #SPEED}. The constants are the faults that operators fear most. Events are
+ * ordered as they run: those that may leave a cluster damaged come last.
  *
  * @param name as {@code --faults} takes it
  * @param title in an operator's words
@@ -44,6 +47,9 @@ public record TestEvent(@JsonValue String name, String title, long millis)
 
   /** The holds of the workload {@code acknowledgements}, on a cluster of their own. */
   public static final TestEvent ACKS = new TestEvent("acks", "acknowledgements", 0);
+
+  /** A warm-up and a load without faults, fault disks and proxies, on a cluster of its own. */
+  public static final TestEvent SPEED = new TestEvent("speed", "speed without a fault", 0);
 
   static final TestEvent KILL = new TestEvent("kill", "master killed", 2_000);
   static final TestEvent CUT_OFF = new TestEvent("cut-off", "master cut off", 0);
@@ -68,7 +74,10 @@ public record TestEvent(@JsonValue String name, String title, long millis)
   public static final List<TestEvent> DEFAULT =
       List.of(ACKS, KILL, CUT_OFF, RESTART, STALL, POWER_ONE, POWER_ALL, DISK);
 
-  /** The same for a test of a user's program. */
+  /** The events of a comparison that names none. */
+  public static final List<TestEvent> COMPARED = List.of(KILL, CUT_OFF, POWER_ONE, POWER_ALL);
+
+  /** The events of a test of a user's program. */
   public static final List<TestEvent> WITH_PROGRAM =
       List.of(
           KILL, CUT_OFF, RESTART, STALL, PROGRAM_KILL, PROGRAM_STOP, POWER_ONE, POWER_ALL, DISK);
@@ -80,6 +89,11 @@ public record TestEvent(@JsonValue String name, String title, long millis)
 
   /** Nominal length of an event's load, which decides the fault-free time before the event. */
   public static final Duration LOAD = Duration.ofSeconds(21);
+
+  /** Warm-up of {@link #SPEED}, unless the user gives another. */
+  private static final Duration WARM_UP = Duration.ofSeconds(60);
+
+  private static final Duration SPEED_LOAD = Duration.ofSeconds(10);
 
   /**
    * Reads {@code acks}, or a fault as {@code --faults} does.
@@ -122,7 +136,7 @@ public record TestEvent(@JsonValue String name, String title, long millis)
   /** Returns the known defects by which the cluster of a plan may lose messages in this event. */
   List<DefectMatch> risks(RunPlan plan) {
     FaultImpact impact =
-        equals(ACKS)
+        equals(ACKS) || equals(SPEED)
             ? FaultImpact.NONE
             : Guarantees.worstImpact(
                 plan.configuration(), plan.schedule(), RunPlan.groups(plan.spec()));
@@ -138,9 +152,14 @@ public record TestEvent(@JsonValue String name, String title, long millis)
    * @throws EnvironmentException where this machine cannot inject it
    */
   RunPlan plan(RunSpec run) {
+    if (equals(SPEED)) {
+      return planSpeed(run);
+    }
     int groups = run.cluster().groups() + (equals(ADD_GROUP) || equals(REMOVE_GROUP) ? 1 : 0);
     RunSpec cluster =
         run.withCluster(run.cluster().withGroups(groups))
+            .withWarmUp(null)
+            .withMustTest(Set.of(GuaranteeKind.SYNCED))
             .withRollout(equals(CHANGE) ? run.rollout() : null);
     if (equals(ACKS)) {
       return Testbed.plan(
@@ -155,6 +174,26 @@ public record TestEvent(@JsonValue String name, String title, long millis)
     FaultScript script = new FaultScript(null, null, List.of(), List.of(steps));
     FaultSpec faults = FaultSpec.of(script, cluster.faults().recovery(), Pace.EAGER);
     return Testbed.plan(cluster.withFaults(faults).withTime(LOAD));
+  }
+
+  /** Plans the run of {@link #SPEED} for a cluster; throws as {@link Testbed#plan} does. */
+  public static RunPlan planSpeed(RunSpec run) {
+    return Testbed.plan(
+        run.withCluster(run.cluster().withProxies(0))
+            .withLoad(RunSpec.of("durability").load())
+            .withClients(1)
+            .withRate(Objects.requireNonNullElse(run.load().rate(), RunPlan.MODEST_RATE))
+            .withWarmUp(Objects.requireNonNullElse(run.load().warmUp(), WARM_UP))
+            .withFaults(List.of(), SPEED_LOAD)
+            .withMustTest(Set.of())
+            .withRollout(null));
+  }
+
+  /** Returns about how long {@link #SPEED} takes on two processors. */
+  public static Duration speedTime(RunSpec run) {
+    return Objects.requireNonNullElse(run.load().warmUp(), WARM_UP)
+        .plus(SPEED_LOAD)
+        .plusSeconds(15 + 5L * run.cluster().brokers().size());
   }
 
   private ScriptStep fit(ScriptStep step, RunSpec run) {

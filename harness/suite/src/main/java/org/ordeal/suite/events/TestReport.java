@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Plurals;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.summary.Summary;
@@ -164,7 +166,7 @@ public record TestReport(
     RunCost old = before.cost();
     RunCost now = after.cost();
     if (old == null || now == null) {
-      return cost + ".";
+      return cost + ". For latency and throughput, add --warm-up 5m.";
     }
     if (old.quietP99Millis() != null && now.quietP99Millis() != null) {
       cost +=
@@ -174,7 +176,7 @@ public record TestReport(
                   Figures.duration(now.quietP99Millis() * 1e6));
     }
     return old.carriedPerSecond() == null || now.carriedPerSecond() == null
-        ? cost + ". Latency and throughput need a steady state: see --warm-up."
+        ? cost + ". Latency and throughput need a steady state: give a longer --warm-up."
         : cost
             + "; sends a second %d -> %d."
                 .formatted(old.carriedPerSecond(), now.carriedPerSecond());
@@ -220,6 +222,14 @@ public record TestReport(
             new SummarySection(
                 "The change (your files are unchanged)", SectionStyle.PREFORMATTED, diff),
             new SummarySection("Advice", SectionStyle.ADVICE, advice())));
+  }
+
+  /** Returns the user's settings that decide durability, each as {@code key=value}. */
+  public static List<String> settings(RunSpec cluster) {
+    Map<String, String> settings = new TreeMap<>(cluster.cluster().settings());
+    settings.keySet().retainAll(Configuration.DURABILITY_KEYS);
+    settings.put("flushDiskType", cluster.cluster().flush().property());
+    return settings.entrySet().stream().map(String::valueOf).toList();
   }
 
   /** Returns the row of an event. Its verdict is that of the settings as they are. */

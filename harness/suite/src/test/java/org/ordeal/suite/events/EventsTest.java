@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -294,12 +295,11 @@ class EventsTest {
         null);
   }
 
-  private static EventResult result(
-      TestEvent event, Verdict verdict, long lost, boolean guaranteed) {
+  static EventResult result(TestEvent event, Verdict verdict, long lost, boolean guaranteed) {
     return EventResult.of(event, round(verdict, lost), guaranteed, true, "r/x.html");
   }
 
-  private static Results round(Verdict verdict, long lost, FaultRecord... faults) {
+  static Results round(Verdict verdict, long lost, FaultRecord... faults) {
     return new Results(
         verdict,
         verdict.exitCode(),
@@ -412,7 +412,9 @@ class EventsTest {
     EventResult disk = EventResult.of(TestEvent.DISK, rounds.getLast(), true, false, "");
 
     assertThat(power.what()).startsWith("lost 40 of 581");
-    assertThat(power.writes()).as("long after the master was back").contains("resumed after 24");
+    assertThat(power.writes())
+        .as("long after the master was back")
+        .contains("resumed 19.7 s after the fault was lifted");
     assertThat(disk.advice())
         .filteredOn(line -> line.contains("(slave-ahead)"))
         .singleElement()
@@ -428,6 +430,28 @@ class EventsTest {
                 .judge(CheckBudget.standard())
                 .violations())
         .contains("never-delivered");
+  }
+
+  @Test
+  void shouldMeasureSpeedApartFromTheEvents() {
+    assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
+    RunSpec cluster = apache(Topology.DLEDGER).withWarmUp(Duration.ofMinutes(5));
+
+    RunPlan speed = TestEvent.SPEED.plan(cluster);
+
+    assertThat(speed.request().load().warmUp()).hasMinutes(5);
+    assertThat(speed.dialsDirectly()).isTrue();
+    assertThat(speed.needs().disks()).isNull();
+    assertThat(speed.schedule().faults()).isEmpty();
+    assertThat(TestEvent.KILL.plan(cluster).request().load().measuresSpeed()).isFalse();
+    assertThat(TestEvent.KILL.plan(cluster).needs().disks()).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PASS, 0", "FAIL, 3", "UNKNOWN, 0"})
+  void shouldKeepTheVerdictOfTheRunThatMeasuresSpeed(Verdict verdict, long lost) {
+    assertThat(report(false, result(TestEvent.SPEED, verdict, lost, true)).verdict())
+        .isEqualTo(verdict);
   }
 
   private static String printed(TestReport report) {
