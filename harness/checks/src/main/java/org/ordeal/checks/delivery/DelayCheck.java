@@ -81,7 +81,7 @@ public final class DelayCheck extends DescribedCheck {
     long acknowledged = delayed.ok(SendOp.class).count();
     String passed =
         "%d delayed messages came; %d were seen to arrive while all clocks were right, none early."
-            .formatted(acknowledged - recalled, timed);
+            .formatted(acknowledged - recalled - queues.expiredUndelivered(), timed);
     return queues.result(name(), reason, passed, acknowledged, Map.of());
   }
 

@@ -32,6 +32,7 @@ import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
@@ -62,6 +63,9 @@ final class DeliveryHistory {
 
   /** By queue or topic: why it is not known what it has. */
   private final Map<String, Optional<String>> unread = new HashMap<>();
+
+  /** The messages that expired before they were delivered, by their values. */
+  private final Set<String> expiredUndelivered = new HashSet<>();
 
   /** True if a broker may be about to deliver what only its log holds. */
   private boolean pending;
@@ -332,6 +336,9 @@ final class DeliveryHistory {
       anomalies.add(kind, key, summary + " It is still in a broker's log.", inLog, witnesses);
     } else if (!history.survived(message) && replicas.mayHaveExpired(gone.sentAt())) {
       end(message, ObligationStatus.of(EXPIRED, "older than the retention time"));
+      if (!received.containsKey(identity(message))) {
+        expiredUndelivered.add(message.value());
+      }
     } else {
       if (!history.survived(message) && unread(key).isEmpty()) {
         end(message, ObligationStatus.violated(kind, AnomalyKind.LOST.id()));
@@ -364,7 +371,16 @@ final class DeliveryHistory {
     long twice = receipts.secondCopies;
     anomalies.count(MessageCounts.SECOND_COPIES, twice);
     String repeats = twice == 0 ? "" : " Messages that are stored more than once: " + twice + ".";
-    return anomalies.result(check, undecided, passed + repeats, operations, extra);
+    long expired = expiredUndelivered();
+    anomalies.count(DamageKind.EXPIRED_MESSAGE.label(), expired);
+    String expiry =
+        expired == 0 ? "" : " Messages that expired before they were delivered: " + expired + ".";
+    return anomalies.result(check, undecided, passed + repeats + expiry, operations, extra);
+  }
+
+  /** Counts the messages so far that nobody got, and whose log files may have been deleted. */
+  long expiredUndelivered() {
+    return expiredUndelivered.size();
   }
 
   /** Returns why not every replica was read to its end, as a sentence. */

@@ -13,12 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
@@ -90,6 +92,26 @@ class DeliveryHistoryTest {
     var retry = new DeliveryHistory(history, new AnomalyCollector(history)).retryOf(pop, pop.key());
 
     assertThat(retry.message()).isEqualTo(lost);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldTellADelayThatExpiredFromOneThatWasLost(boolean expires) {
+    Script script = new Script().done("send", "0ms-a", "0ms-a").at(5_000);
+    script.done("send", "0ms-b", "0ms-b").done("poll", 1L, List.of(List.of(1L, "0ms-b")));
+    if (expires) {
+      script.event(new MessagesExpired(2_000_000_000L, ""));
+    }
+    script.at(99_000).done("settle", null, null).done("drain", 1L, List.of(List.of(1L, "0ms-b")));
+
+    CheckResult result = script.done("drain-end", null, List.of(1L, 2L)).check(new DelayCheck());
+
+    assertThat(result.count(AnomalyKind.NEVER_DELIVERED)).isEqualTo(expires ? 0 : 1);
+    assertThat(result.counts().getOrDefault("expired-message", 0L)).isEqualTo(expires ? 1 : 0);
+    if (expires) {
+      assertThat(result.reason())
+          .contains("1 delayed messages came", "expired before they were delivered: 1.");
+    }
   }
 
   @ParameterizedTest
