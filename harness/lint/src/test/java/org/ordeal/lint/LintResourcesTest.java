@@ -105,6 +105,22 @@ class LintResourcesTest extends ComposeFolder {
     assertProblem(problem);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "messageDelayLevel=1s 4d, true, false",
+    "'storePathCommitLog=/a,/b', false, true",
+    "storePathCommitLog=/a, false, false"
+  })
+  void shouldNameAFindingOfTheStoreOnlyWhereTheFileAllowsIt(
+      String line, boolean expiry, boolean twin) throws IOException {
+    write("conf/broker.conf", FILE + line);
+    var report = new Lint("5.1.4").check(List.of(directory.resolve("conf"))).getFirst();
+
+    assertThat(report.defects().toString().contains("expired-delays")).isEqualTo(expiry);
+    assertThat(report.cluster().orElseThrow().contains("longest delays expire")).isEqualTo(expiry);
+    assertThat(report.defects().toString().contains("twin-log-file")).isEqualTo(twin);
+  }
+
   @Test
   void shouldSayWhatAFullDiskDeletesUnlessTheFileDecidesIt() throws IOException {
     write("conf/broker.conf", FILE + "fileReservedTime=48\n");

@@ -107,25 +107,12 @@ final class ApacheLoader {
    */
   List<LoadedStore> run() throws IOException, InterruptedException {
     Path program = ClassJar.cached(directory, ClassJar.own(LoaderProgram.class.getName()));
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
-                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                "--add-opens=java.base/java.nio=ALL-UNNAMED",
-                "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED",
-                "-Xmx1g",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dtls.server.mode=disabled",
-                "-Duser.home=" + directory,
-                "-Djava.io.tmpdir=" + directory,
-                "-cp",
-                Stream.concat(Stream.of(program), jars.stream())
-                    .map(jar -> jar.toAbsolutePath().toString())
-                    .collect(joining(File.pathSeparator)),
-                LoaderProgram.class.getName()));
+    String classPath =
+        Stream.concat(Stream.of(program), jars.stream())
+            .map(jar -> jar.toAbsolutePath().toString())
+            .collect(joining(File.pathSeparator));
+    List<String> command = new ArrayList<>(java(directory));
+    command.addAll(List.of("-cp", classPath, LoaderProgram.class.getName()));
     jobs.forEach(job -> command.add(NumberedFiles.name(job)));
     Path console = directory.resolve("console.log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
@@ -152,6 +139,22 @@ final class ApacheLoader {
       outcomes.add(parse(Files.readAllLines(answer)));
     }
     return outcomes;
+  }
+
+  /** Returns the command of a JVM in which Apache's broker runs, up to its class path. */
+  static List<String> java(Path home) {
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
+        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+        "--add-opens=java.base/java.nio=ALL-UNNAMED",
+        "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED",
+        "-Xmx1g",
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        "-Dtls.server.mode=disabled",
+        "-Duser.home=" + home,
+        "-Djava.io.tmpdir=" + home);
   }
 
   private static LoadedStore parse(List<String> lines) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.model.store.FileTree;
 
 /** The stores among the resources, which Apache RocketMQ wrote. */
@@ -48,6 +49,11 @@ final class RealStores {
                     Map.of(),
                     version))
         .toList();
+  }
+
+  /** Returns the jars of a release's servers. */
+  static List<Path> jars(String version) {
+    return new RocketmqProvider().serverJars(version, _ -> {});
   }
 
   static StoreCheck check(List<StoreSource> stores) throws IOException {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Retention;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.verdict.guarantee.FaultImpact;
 
@@ -19,6 +20,9 @@ public final class ClusterSummary {
       return "These files are no whole cluster. " + cluster.mistake().get();
     }
     List<String> messages = new ArrayList<>(List.of(description(cluster), guarantee(cluster)));
+    if (Retention.of(cluster.master().configuration().properties()).expiresDelays()) {
+      messages.add("Even without a fault, its longest delays expire before they are delivered.");
+    }
     if (cluster.master().has("slave-ahead")) {
       messages.add(
           cluster.flush() == Flush.SYNC

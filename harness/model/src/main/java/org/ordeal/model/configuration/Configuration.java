@@ -110,7 +110,7 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
 
   /** Returns the time for which a broker keeps messages. */
   public Duration retention() {
-    return Duration.ofHours(number(RESERVED_HOURS, (int) RETENTION.toHours()));
+    return Retention.of(properties).kept();
   }
 
   /** Returns whether the broker may acknowledge messages: it is no slave, or its group elects. */

@@ -32,7 +32,8 @@ public record Retention(Duration kept, List<Duration> delayLevels, Duration time
             * number(properties, "timerPrecisionMs", 1_000);
     long maxMillis = number(properties, "timerMaxDelaySec", 3 * 86_400) * 1_000;
     return new Retention(
-        Duration.ofHours(number(properties, "fileReservedTime", 72)),
+        Duration.ofHours(
+            number(properties, Configuration.RESERVED_HOURS, Configuration.RETENTION.toHours())),
         levels(properties.getOrDefault("messageDelayLevel", DEFAULT_LEVELS)),
         Duration.ofMillis(Math.min(rollMillis, maxMillis)));
   }
@@ -40,6 +41,11 @@ public record Retention(Duration kept, List<Duration> delayLevels, Duration time
   /** Returns whether a message that waits for this time can expire before it is delivered. */
   public boolean expiresWithin(Duration wait) {
     return wait.compareTo(kept) > 0;
+  }
+
+  /** Returns whether a delayed message or a retry can expire before it is due. */
+  public boolean expiresDelays() {
+    return delayLevels.stream().anyMatch(this::expiresWithin);
   }
 
   /**

@@ -113,6 +113,7 @@ public record KnownDefect(
    * @param topologies null for all
    * @param flush null for both modes
    * @param on a property that must be true, or a line {@code key=value}; null for none
+   * @param when a further condition; null for none
    * @param proxy whether only clients of a proxy meet it
    * @param unless each of these properties turns the defective component off
    * @param losesTo the faults under which the defect takes acknowledged messages
@@ -123,6 +124,7 @@ public record KnownDefect(
       @Nullable Set<Topology> topologies,
       @Nullable Flush flush,
       @Nullable String on,
+      @Nullable StoreCondition when,
       boolean proxy,
       Map<String, String> unless,
       Set<FaultImpact> losesTo,
@@ -142,6 +144,7 @@ public record KnownDefect(
           && (on == null
               || other.on(on)
               || other.properties().entrySet().stream().anyMatch(one -> on.equals(one.toString())))
+          && (when == null || when.holds(other.properties()))
           && Collections.disjoint(unless.entrySet(), other.properties().entrySet());
     }
   }

@@ -2756,3 +2756,86 @@
       remedy: 升级。
       trial: 5.5.0 的 16 次运行均未出现。
       needs: Master 和 Controller 的 Leader 同时被杀。
+
+- id: expired-delays
+  title: Delayed messages and timers expire before they are due
+  assessment:
+    harm: LOSS
+    likelihood: OCCASIONAL
+    needs: No fault. A delay level, or the 48 hours that a timer may stay in one log file, is longer than fileReservedTime.
+    guarantee: *at-least-once
+    status: DELIBERATE
+    upstream: "Files expire by their age alone, by design. #9006 reports this loss."
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {when: WAIT_BEYOND_RETENTION}
+  remedy:
+    text: Raise fileReservedTime above the longest delay level, and above 48 hours if you send timers. `ordeal lint` compares them, and `ordeal check` counts the messages that a store has lost in this way.
+    trial: A broker that kept the file delivered all 13 delayed messages and all 13 timers.
+  analysis:
+    effect: A broker acknowledges a message whose delay is longer than its retention, deletes the message before it is due, and tells no client.
+    cause: |-
+      A delayed message waits in the commit log. Its queue entry, or its entry in the timer log, has only its position. `MappedFileQueue.deleteExpiredFileByTime` deletes a log file by the time of its last change, and does not ask whether a message in it still waits.
+
+      When the message is due, `ScheduleMessageService` finds nothing at the position, and goes on to the next entry. `TimerMessageStore` does the same for a timer, and only counts the miss.
+
+      The defaults are safe from this: the longest level is 2 hours, a timer is written again every 48 hours, and files stay for 72 hours. But with the default cleanFileForciblyEnable=true, a disk that is 85 % full loses its oldest files at any age.
+    seen: "`StoreFindingsIT` sends messages with a delay of 90 s, and makes their log file 49 hours old. With fileReservedTime=48, the broker delivered 3 of 13 delayed messages and 3 of 13 timers: those in the next file."
+    diagram: |
+      Producer->>Log: delayed message, SEND_OK
+      Note over Log: the file expires
+      Scheduler-xLog: due, but not found
+      Note over Scheduler: goes on to the next
+    chinese:
+      title: 延时消息和定时消息在到期前被删除
+      effect: Broker 确认了延时长于保留时间的消息，却在到期前将其删除，且不通知任何客户端。
+      cause: |-
+        延时消息在 CommitLog 中等待，它的队列条目或 TimerLog 条目只记录位置。`MappedFileQueue.deleteExpiredFileByTime` 按最后修改时间删除日志文件，不检查其中是否还有消息在等待。
+
+        消息到期时，`ScheduleMessageService` 在该位置找不到消息，便继续处理下一个条目。`TimerMessageStore` 对定时消息同样如此，只做一次计数。
+
+        默认配置不受影响：最长的延时级别为 2 小时，定时消息每 48 小时重写一次，文件保留 72 小时。但在默认的 cleanFileForciblyEnable=true 下，磁盘使用率达到 85 % 时，最旧的文件无论存在多久都会被删除。
+      seen: "`StoreFindingsIT` 发送延时 90 秒的消息，并把其日志文件的时间改为 49 小时之前。fileReservedTime=48 时，13 条延时消息和 13 条定时消息各只投递了 3 条，即位于下一个文件中的消息。"
+      remedy: 把 fileReservedTime 调到大于最长的延时级别；如果发送定时消息，还要大于 48 小时。`ordeal lint` 会比较这些值，`ordeal check` 会统计存储因此丢失的消息。
+      trial: 保留了该文件的 Broker 投递了全部 13 条延时消息和 13 条定时消息。
+      needs: 无需故障。某个延时级别，或定时消息在一个日志文件中可停留的 48 小时，长于 fileReservedTime。
+      guarantee: *at-least-once-zh
+      upstream: "文件只按时间过期，这是有意的设计。#9006 报告了这种丢失。"
+
+- id: twin-log-file
+  title: A log file on two disks makes a start drop messages
+  assessment:
+    harm: LOSS
+    likelihood: RARE
+    needs: The commit log is on several disks, and one of them passes 85 % of its space. The broker restarts before it has written a few more files.
+    status: REPORTED
+    upstream: "#8859 reports the two files, and asks whether a restart is a risk."
+  releases: {since: 4.9.2, seen: [4.9.7, 5.1.4, 5.5.1]}
+  configuration: {when: SEVERAL_LOG_FOLDERS, topologies: [single, async-master, sync-master, controller]}
+  remedy:
+    text: Before a start, run `ordeal check` with all folders of the log, and move the empty file away as it says.
+    trial: 5.1.4 then served all 120 messages.
+  analysis:
+    effect: Two folders have a log file of one name, and one of the two is empty. A start can take the empty file for the end of the log, and drop the acknowledged messages of the other.
+    cause: |-
+      `MultiPathMappedFileQueue.tryCreateMappedFile` chooses a folder by the file's number, among the folders that are not full. It also has the following file created in advance. If the set of full folders changes before that file is needed, the broker creates it again in another folder, and the first copy stays empty.
+
+      At a start, `MappedFileQueue.doLoad` sorts the files of all folders by name, and loads both. Their order is that of a hash set of the folders' paths. If the recovery meets the empty file first, it ends the log there, and cuts the queues to that position.
+    seen: "`StoreFindingsIT` loads a store of 120 messages, to which we added the empty file; we know only from the source and the report how a broker leaves one. Each release served 109 messages if it loaded the empty file first, and all 120 in the other order, after a shutdown and after a crash."
+    diagram: |
+      Broker->>Disk2: create the next file in advance
+      Note over Disk2: 85 % full
+      Broker->>Disk1: create it again, write messages
+      Note over Broker: restart
+      Disk2-xBroker: empty, so the log ends here
+    chinese:
+      title: 同名日志文件位于两块磁盘时，启动会丢弃消息
+      effect: 两个目录中有同名的日志文件，其中一个为空。启动时，Broker 可能把空文件当作日志末尾，丢弃另一个文件中已确认的消息。
+      cause: |-
+        `MultiPathMappedFileQueue.tryCreateMappedFile` 按文件序号在未满的目录中选择一个，并预先创建再下一个文件。如果在用到该文件之前，已满目录的集合发生变化，Broker 会在另一个目录中再次创建它，先前的那个则一直为空。
+
+        启动时，`MappedFileQueue.doLoad` 把所有目录的文件按名称排序，两个文件都会加载，其先后取决于目录路径在哈希集合中的顺序。如果恢复过程先遇到空文件，日志就在此结束，队列也被截断到该位置。
+      seen: "`StoreFindingsIT` 加载一个有 120 条消息的存储，空文件是我们添加的；Broker 如何留下这种文件，仅来自源码和上游报告。无论正常关闭还是崩溃之后，各版本先加载空文件时只提供 109 条消息，顺序相反时提供全部 120 条。"
+      remedy: 启动之前，对日志的所有目录运行 `ordeal check`，并按提示移走空文件。
+      trial: 此后 5.1.4 提供了全部 120 条消息。
+      needs: CommitLog 位于多块磁盘，其中一块的使用率超过 85 %；Broker 在再写满几个文件之前重启。
+      upstream: "#8859 报告了这两个文件，并询问重启是否有风险。"

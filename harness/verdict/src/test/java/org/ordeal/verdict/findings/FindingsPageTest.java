@@ -129,6 +129,9 @@ class FindingsPageTest {
       if (scope.on() != null) {
         conditions.add(scope.on());
       }
+      if (scope.when() != null) {
+        conditions.add(scope.when().text);
+      }
       KnownDefect.Releases releases = defect.releases();
       return "|[%s](#%s)|%s|%s|%s|%s|%s%s → %s|\n"
           .formatted(
