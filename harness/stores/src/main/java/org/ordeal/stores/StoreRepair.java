@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,15 @@ public final class StoreRepair implements AutoCloseable {
           DamageKind.WRONG_FILE_TYPE,
           DamageKind.STRAY_FILE,
           DamageKind.EMPTY_FILE);
+
+  /** Damage with which a broker does not start, or cannot save its state. */
+  private static final Set<DamageKind> FATAL =
+      Set.of(
+          DamageKind.WRONG_FILE_SIZE,
+          DamageKind.WRONG_FILE_TYPE,
+          DamageKind.STRAY_FILE,
+          DamageKind.EMPTY_FILE,
+          DamageKind.BROKEN_CONFIG);
 
   private final StoreCheck before;
   private final Consumer<String> progress;
@@ -260,13 +270,21 @@ public final class StoreRepair implements AutoCloseable {
       }
     }
     effects.add(
-        "%s: its queues serve %s (before: %d). Nothing changes for any %sconsumer."
+        "%s: its queues serve %s (before: %s). Each %sconsumer goes on at its offset."
             .formatted(
                 now.store(),
                 Plurals.counted(served(nowScan), "message"),
-                served(oldScan),
+                servedBefore(oldScan, kinds(old)),
                 effects.isEmpty() ? "" : "other "));
     return effects;
+  }
+
+  private static String servedBefore(StoreScan store, Set<DamageKind> damage) {
+    if (!Collections.disjoint(damage, FATAL)) {
+      return "the broker could not run";
+    }
+    boolean certain = Collections.disjoint(damage, UNSAFE);
+    return served(store) + (certain ? "" : ", or fewer after a start");
   }
 
   private static long served(StoreScan store) {

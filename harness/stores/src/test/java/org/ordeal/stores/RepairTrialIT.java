@@ -1,47 +1,51 @@
 package org.ordeal.stores;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.cluster.systems.RocketmqProvider;
-import org.ordeal.stores.ApacheLoader.LoadedStore;
-import org.ordeal.stores.ApacheLoader.ServedQueue;
 import org.ordeal.stores.RepairPlan.PlanStatus;
+import org.ordeal.stores.StoreMetadata.StoredProgress;
 
-/** Tries repairs with real releases, and then applies them as a user does. */
+/**
+ * Tries repairs with real releases, applies them as a user does, and consumes from a real broker.
+ */
 class RepairTrialIT {
   @TempDir Path directory;
   @TempDir Path work;
 
-  private static List<Path> jars(String version) {
-    return new RocketmqProvider().serverJars(version, _ -> {});
-  }
-
   private RepairPlan tryOut(List<StoreSource> stores) throws IOException, InterruptedException {
     Map<Path, String> before = RealStores.fingerprint(directory);
     try (StoreRepair repair = new StoreRepair(RealStores.check(stores), _ -> {})) {
-      RepairPlan plan = repair.plan(() -> jars(stores.getFirst().version()));
+      RepairPlan plan = repair.plan(() -> RealStores.jars(stores.getFirst().version()));
       repair.export(work);
       assertThat(RealStores.fingerprint(directory)).isEqualTo(before);
       return plan;
     }
   }
 
-  /** The group of the second row is idle at the end of a queue whose messages have all expired. */
+  /**
+   * The groups of the second row are idle at the end of a queue whose messages have all expired.
+   */
   @ParameterizedTest
   @CsvSource({
     "checkpoint-is-folder, 5.5.1, store, 0, orders/0, 120, 120",
     "rebuild-advice-skips-messages, 5.5.1, n0, 0, ordeal0/0, 0, 186",
     "store-advice-drops-metadata, 5.5.1, n0 n1, 0, ordeal0/1, 0, 284",
     "store-filter-config, 5.5.1, store, 0, orders/0, 20, 20",
+    "store-offsets-gone, 5.5.1, n0, 0, ordeal0/0, 0, 186",
+    "store-unconsumed-deleted, 5.5.1, n0, 0, ordeal0/0, 0, 186",
     "rebuild-revives-topic, 4.9.7, store, 0, orders/0, 10, 10",
     "recreated-topic, 4.9.7, master slave, 1, orders/0, 10, 10"
   })
@@ -51,23 +55,64 @@ class RepairTrialIT {
       String names,
       int repaired,
       String queue,
-      long messages,
+      int messages,
       long end)
       throws Exception {
     List<StoreSource> stores = RealStores.incident(incident, version, directory, names.split(" "));
+    repairAndConsume(stores, repaired, queue, messages, end);
+  }
+
+  @Test
+  void shouldKeepAllMessagesOfALogWithATwinFile() throws Exception {
+    StoreSource store =
+        RealStores.incident("twin-log-file", "5.1.4", directory, "store")
+            .getFirst()
+            .withLogFolder(directory.resolve("disk1/commitlog"))
+            .withLogFolder(directory.resolve("disk2/commitlog"));
+    repairAndConsume(List.of(store), 0, "orders/0", 120, 120);
+  }
+
+  /**
+   * Applies the repair, starts a broker on one of the stores, and reads one queue as a new group.
+   */
+  private void repairAndConsume(
+      List<StoreSource> stores, int repaired, String queue, int messages, long end)
+      throws Exception {
     RepairPlan plan = tryOut(stores);
     assertThat(plan.status()).as(plan.evidence()).isEqualTo(PlanStatus.TRIED);
-
     assertThat(new ProcessBuilder("sh", work.resolve("repair.sh").toString()).start().waitFor())
         .isZero();
+
     StoreScan store = RealStores.check(stores).stores.get(repaired);
-    ApacheLoader loader = new ApacheLoader(jars(version), work.resolve("loader"));
-    loader.add(store.source, store.inventory.sizes);
-    LoadedStore loaded = loader.run().getFirst();
-    assertThat(loaded.queues()).containsEntry(queue, new ServedQueue(messages, end));
-    for (Backlog one : store.backlogs) {
-      assertThat(one.skipped() + one.blocked()).as("%s", one).isZero();
+    Map<String, String> sizes = new HashMap<>();
+    store.inventory.sizes.forEach((part, size) -> sizes.put(part.key, size.toString()));
+    try (RealBroker broker = new RealBroker(store.source, sizes, work.resolve("home"))) {
+      broker.awaitStart();
+      assertThat(broker.consume("newcomer", queue, 0)).hasSize(messages);
+      assertThat(broker.send(queue, Map.of())).isEqualTo(end);
+      for (Backlog one : store.backlogs) {
+        assertThat(one.skipped() + one.blocked()).as("%s", one).isZero();
+        if (!StoreCheck.isOfSystem(one.queue())) {
+          assertServed(broker, one, Objects.requireNonNull(store.queues.get(one.queue())));
+        }
+      }
     }
+  }
+
+  /** A group gets the messages that were said to wait for it, and then a new message. */
+  private static void assertServed(RealBroker broker, Backlog backlog, QueueScan queue)
+      throws IOException {
+    String group = backlog.consumer().substring(StoredProgress.GROUP.length());
+    long from = broker.storedOffset(group, queue.name);
+    long sent = broker.send(queue.name, Map.of());
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollDelay(Duration.ZERO)
+        .until(() -> broker.consume(group, queue.name, from).contains(sent));
+    assertThat(broker.consume(group, queue.name, from))
+        .filteredOn(offset -> offset < queue.nextOffset)
+        .as("%s", backlog)
+        .hasSize((int) backlog.waiting());
   }
 
   /** The check reads the progress of delays more leniently than a broker does. */
