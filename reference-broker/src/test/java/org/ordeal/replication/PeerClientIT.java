@@ -1,6 +1,7 @@
 package org.ordeal.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ordeal.timing.Polling.await;
 
@@ -66,6 +67,23 @@ class PeerClientIT {
     assertThat(client.invokeSync(endpoint, "two", ANSWER_MILLIS)).isEqualTo("two");
     assertThat(client.getRpcClient().getConnection(endpoint.toString(), ANSWER_MILLIS))
         .isSameAs(first);
+  }
+
+  /** With JRaft's limit of unsent bytes, a burst of entries made the next heartbeat fail. */
+  @Test
+  void shouldTakeAHeartbeatBehindABurstThatThePeerHasNotReadYet() throws Exception {
+    try (var deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var peer = new Endpoint("127.0.0.1", deaf.getLocalPort());
+      var connection = client.getRpcClient().getConnection(peer.toString(), ANSWER_MILLIS);
+      var entries = "x".repeat(8 << 20);
+      for (int request = 0; request < 3; request++) {
+        client.invokeAsync(peer, entries, (_, _) -> {}, ANSWER_MILLIS);
+        connection.getChannel().eventLoop().submit(() -> {}).sync(); // It is encoded by now.
+      }
+
+      assertThatCode(() -> client.invokeAsync(peer, "heartbeat", (_, _) -> {}, ANSWER_MILLIS))
+          .doesNotThrowAnyException();
+    }
   }
 
   /** State left by a connection that its peer closed before bolt had bound it. */

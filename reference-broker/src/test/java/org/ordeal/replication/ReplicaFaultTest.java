@@ -74,7 +74,7 @@ class ReplicaFaultTest {
       }
       disk = disk.powerLoss(random, kept);
       try (var replica = single(members, disk)) {
-        // JRaft applies what the log holds before it leads.
+        // It applies what the log holds before it leads.
         assertThat(bodies(replica, "T", 0)).as("round %d", round).containsAll(acknowledged);
         assertThat(bodies(replica, "T", 0)).doesNotHaveDuplicates();
         assertThat(replica.topics()).hasSizeGreaterThanOrEqualTo(topics);
