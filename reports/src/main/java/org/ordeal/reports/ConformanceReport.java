@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,9 +42,8 @@ public record ConformanceReport(
   public static final String FILE = "conformance.json";
 
   public ConformanceReport {
-    build = build == null ? "" : build; // absent before version 2
     cases = List.copyOf(cases);
-    untested = untested == null ? List.of() : List.copyOf(untested);
+    untested = List.copyOf(untested);
   }
 
   /** Result of a case. */
@@ -55,7 +53,6 @@ public record ConformanceReport(
     /** It differs by choice, and exactly as recorded. */
     CHOSEN,
     /** It has differed in fewer tries than not, and only as a slow machine can make it differ. */
-    @JsonAlias("UNSTEADY") // in stored results
     FLAKY,
     /** It differs, always or now and then. */
     DIFFERENT,
@@ -203,7 +200,7 @@ public record ConformanceReport(
     public Comparison {
       like = List.copyOf(like);
       differences = List.copyOf(differences);
-      // An answer that is wrong now and then is wrong. Earlier versions stored it as flaky.
+      // An answer that is wrong now and then is wrong.
       if (outcome == CaseStatus.FLAKY && isWrong(differences)) {
         outcome = CaseStatus.DIFFERENT;
         like = List.of();

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.GuaranteeStatus;
 import org.ordeal.history.Results;
 import org.ordeal.model.run.ShellWords;
@@ -52,9 +51,6 @@ record RunOverview(RunFiles run, List<String> observations) {
   private List<String> untested() {
     List<String> untested = new ArrayList<>();
     List<GuaranteeStatus> guarantees = run.results().guarantees();
-    if (guarantees.isEmpty() && !run.results().testedFlush()) {
-      untested.add(GuaranteeKind.SYNCED.describe()); // Older results have no list.
-    }
     guarantees.stream()
         .filter(one -> !one.tested())
         .sorted(Comparator.comparing(one -> !one.required()))

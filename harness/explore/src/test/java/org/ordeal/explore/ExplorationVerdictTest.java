@@ -166,14 +166,6 @@ class ExplorationVerdictTest {
   }
 
   @Test
-  void shouldReadAStoredReasonWithoutAKind(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("doubts.json"), "[\"Cut.\"]");
-
-    assertThat(Documents.read(file, InconclusiveReason[].class))
-        .containsExactly(new InconclusiveReason(InconclusiveReason.Kind.UNDECIDED_CHECK, "Cut."));
-  }
-
-  @Test
   void shouldSayWhatItHardlyTested() {
     var halves =
         new Obligations(

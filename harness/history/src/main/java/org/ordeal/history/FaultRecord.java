@@ -3,7 +3,6 @@ package org.ordeal.history;
 import static org.ordeal.history.FaultTraits.Trait.REBOOTS_WHEN_HEALED;
 import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -40,8 +39,7 @@ public record FaultRecord(
     @Nullable Long endNanos,
     @JsonProperty("took") boolean tookEffect,
     List<Evidence> evidence,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonAlias("stakes")
-        Map<Precondition, Boolean> preconditions) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Precondition, Boolean> preconditions) {
 
   public FaultRecord {
     preconditions = Map.copyOf(Objects.requireNonNullElse(preconditions, Map.of()));

@@ -1,6 +1,5 @@
 package org.ordeal.history;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.ordeal.history.text.Labeled;
@@ -99,11 +98,5 @@ public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String mes
     public String label() {
       return this == INCOMPLETE_READ ? "not-drained" : Labeled.super.label();
     }
-  }
-
-  /** Reads a reason of a stored exploration that has no kind. */
-  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-  static InconclusiveReason read(String message) {
-    return new InconclusiveReason(Kind.UNDECIDED_CHECK, message);
   }
 }

@@ -36,8 +36,6 @@ public record Obligations(@JsonValue List<Count> counts) {
     DELIVERY("subscribed message"),
     /** A group's offset must not go back behind it. */
     OFFSET_COMMIT("offset commit"),
-    /** Only in results of earlier versions: a message that is popped again is a repeat. */
-    POP_ACKNOWLEDGEMENT("acknowledged pop"),
     /** The queue must not be given to another consumer at the same time. */
     LOCK("lock"),
     /** The topic or group must exist, or be gone, until the next change. */

@@ -45,8 +45,7 @@ import org.ordeal.history.messaging.Feature;
  * @param exposure how long acknowledged messages were not durable
  * @param deliveries repeats and waits, which decide nothing
  * @param loggedDefects a sentence for each known defect that a node's log proves, harmful or not
- * @param guarantees each {@link GuaranteeKind}, as tested or untested; none in results before
- *     format 3
+ * @param guarantees each {@link GuaranteeKind}, as tested or untested
  * @param pending the features that had work pending when the first of the faults began
  */
 public record Results(
@@ -77,11 +76,8 @@ public record Results(
   public static final String STALE_READS = "stale-reads";
 
   public Results {
-    acknowledgements = Objects.requireNonNullElse(acknowledgements, AckTable.NONE); // older runs
-    exposure = Objects.requireNonNullElse(exposure, MessageExposure.NONE);
-    deliveries = Objects.requireNonNullElse(deliveries, DeliveryFigures.NONE);
-    loggedDefects = List.copyOf(Objects.requireNonNullElse(loggedDefects, List.of()));
-    pending = pending == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(pending));
+    loggedDefects = List.copyOf(loggedDefects);
+    pending = Collections.unmodifiableSet(new TreeSet<>(pending));
     unrecovered = List.copyOf(unrecovered);
     unavailability = List.copyOf(unavailability);
     checks = Map.copyOf(checks);
@@ -91,7 +87,7 @@ public record Results(
     notes = List.copyOf(notes);
     Objects.requireNonNull(obligations, "the results have no obligations");
     proven = List.copyOf(proven);
-    guarantees = List.copyOf(Objects.requireNonNullElse(guarantees, List.of()));
+    guarantees = List.copyOf(guarantees);
   }
 
   /** Creates results that claim to have tested no guarantee. */
@@ -346,7 +342,7 @@ public record Results(
    * @param known the defect that it was recognised as, by evidence on every occurrence; else null
    * @param resembles the id of a defect with the same symptoms, if that evidence is lacking
    * @param suspect advice if an old release or a mistake in the files may be the cause; else null
-   * @param evidence the facts about its cause; none in results that were stored without them
+   * @param evidence the facts about its cause
    */
   public record Failure(
       @JsonProperty("sentence") String message,
@@ -364,7 +360,6 @@ public record Results(
     public record Span(long fromNanos, long toNanos) {}
 
     public Failure {
-      evidence = evidence == null ? FailureEvidence.NONE : evidence;
       anomalies = Map.copyOf(anomalies);
       unrecovered = List.copyOf(unrecovered);
     }

@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -73,7 +72,7 @@ public record Schedule(
       @JsonInclude(NON_NULL) @Nullable Trigger when,
       @JsonInclude(NON_EMPTY) List<Role> roles,
       FaultTraits traits,
-      @JsonInclude(NON_EMPTY) @JsonAlias("stakes") List<Precondition> preconditions) {
+      @JsonInclude(NON_EMPTY) List<Precondition> preconditions) {
 
     public Entry {
       preconditions = List.copyOf(Objects.requireNonNullElse(preconditions, List.of()));

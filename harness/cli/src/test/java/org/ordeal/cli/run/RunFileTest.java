@@ -100,10 +100,9 @@ class RunFileTest {
         .matches(run -> run.code() == 0);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"preconditions", "stakes"})
-  void shouldReadPreconditionsUnderTheirOlderNameToo(String key) throws IOException {
-    String step = "'durationMillis': 900, '%s': ['leader-ahead']".formatted(key);
+  @Test
+  void shouldReadPreconditionsInBothFormsOfASchedule() throws IOException {
+    String step = "'durationMillis': 900, 'preconditions': ['leader-ahead']";
     for (String schedule :
         List.of(
             "{'rounds': [[{'fault': 'kill:leader', %s}]]}",

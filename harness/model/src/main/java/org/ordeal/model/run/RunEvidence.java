@@ -1,11 +1,8 @@
 package org.ordeal.model.run;
 
-import static java.util.stream.Collectors.toMap;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
@@ -36,7 +33,7 @@ public record RunEvidence(
     List<String> queues) {
 
   public RunEvidence {
-    rounds = rounds == null ? List.of() : List.copyOf(rounds);
+    rounds = List.copyOf(rounds);
     queues = List.copyOf(queues);
     faults = List.copyOf(faults);
     proofs = List.copyOf(proofs);
@@ -79,21 +76,9 @@ public record RunEvidence(
       Map<String, List<String>> traces,
       Map<String, String> lastLogs) {
 
-    /**
-     * The stored form of the last log lines in documents without {@code lastLogs}. Never reword it.
-     */
-    private static final Pattern STORED_LOG =
-        Pattern.compile("(?s)^(\\S+) did not serve again (.*)");
-
     public Nodes {
-      if (lastLogs == null) {
-        lastLogs =
-            reasons.stream()
-                .flatMap(reason -> STORED_LOG.matcher(reason).results())
-                .collect(toMap(log -> log.group(1), log -> log.group(2), String::concat));
-      }
       lastLogs = Map.copyOf(lastLogs);
-      traces = traces == null ? Map.of() : Map.copyOf(traces);
+      traces = Map.copyOf(traces);
     }
   }
 

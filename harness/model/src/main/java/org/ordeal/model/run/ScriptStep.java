@@ -2,7 +2,6 @@ package org.ordeal.model.run;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +34,7 @@ public record ScriptStep(
     String delayMillis,
     String durationMillis,
     @Nullable HoldCondition until,
-    @JsonAlias("stakes") List<Precondition> preconditions) {
+    List<Precondition> preconditions) {
 
   /** Throws {@link IllegalArgumentException} without a fault, or for an event of no step. */
   public ScriptStep {

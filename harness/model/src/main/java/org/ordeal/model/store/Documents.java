@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import com.google.common.hash.Hashing;
@@ -24,6 +25,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.configuration.Values;
 import org.ordeal.model.failure.EnvironmentException;
@@ -127,14 +130,45 @@ public final class Documents {
   }
 
   /**
-   * Reads a document.
+   * Reads a document. That of an older try is {@linkplain Migrations migrated}.
    *
    * @throws UsageException where it is missing, unreadable or corrupt, or lacks a field that may
    *     not be null
    */
   public static <T> T read(Path file, Class<T> type) {
+    Consumer<ObjectNode> migration = Migrations.of(file).orElse(null);
+    if (migration == null) {
+      return readAsStored(file, type);
+    }
+    return read(
+        file,
+        bytes -> {
+          ObjectNode tree = JSON.readValue(bytes, ObjectNode.class);
+          if (tree == null) {
+            return null;
+          }
+          migration.accept(tree);
+          return JSON.treeToValue(tree, type);
+        });
+  }
+
+  /** Reads a document as {@link #read(Path, Class)} does, without a migration. */
+  static <T> T readAsStored(Path file, Class<T> type) {
+    return read(file, bytes -> JSON.readValue(bytes, type));
+  }
+
+  /** Converts a part of a document, or throws {@link IllegalArgumentException}. */
+  static <T> T convert(JsonNode part, Class<T> type) {
+    return JSON.convertValue(part, type);
+  }
+
+  private interface DocumentParser<T> {
+    @Nullable T parse(byte[] bytes) throws IOException;
+  }
+
+  private static <T> T read(Path file, DocumentParser<T> parser) {
     try {
-      T document = JSON.readValue(Files.readAllBytes(file), type);
+      T document = parser.parse(Files.readAllBytes(file));
       if (document == null) {
         throw new UsageException("%s holds null, not a document.".formatted(file));
       }
@@ -146,8 +180,9 @@ public final class Documents {
       throw new UsageException("There is no %s.".formatted(file), missing);
     } catch (JsonProcessingException corrupt) {
       int line = corrupt.getLocation() == null ? 0 : corrupt.getLocation().getLineNr();
+      String place = line > 0 ? file + ":" + line : file.toString();
       throw new UsageException(
-          "%s:%d is corrupt: %s".formatted(file, line, DocumentErrors.describe(corrupt)), corrupt);
+          "%s is corrupt: %s".formatted(place, DocumentErrors.describe(corrupt)), corrupt);
     } catch (IOException unreadable) {
       throw new UsageException(
           "%s cannot be read: %s".formatted(file, unreadable.getMessage()), unreadable);

@@ -9,7 +9,8 @@ import org.ordeal.model.failure.UsageException;
 /**
  * Versions of the directory of a try. From format 3 on, {@code format.json} has the number.
  *
- * <p>Formats 1 and 2 have neither that file nor a {@link Seal}.
+ * <p>Formats 1 and 2 have neither that file nor a {@link Seal}. {@link Migrations} converts their
+ * documents.
  */
 public final class RunFormat {
 
@@ -34,13 +35,13 @@ public final class RunFormat {
 
   /**
    * Returns whether a run is known to have restarted its brokers after the final read, if its plan
-   * allowed that. Builds before format 1 did not; their evidence has no {@code lastLogs}.
+   * allowed that.
    */
   public static boolean hasClosingRestart(Path directory) {
     Path evidence = directory.resolve("evidence.json");
     return needsSeal(directory)
         || (Files.exists(evidence)
-            && Documents.read(evidence, JsonNode.class).path("nodes").has("lastLogs"));
+            && Migrations.hasClosingRestart(Documents.readAsStored(evidence, JsonNode.class)));
   }
 
   /**

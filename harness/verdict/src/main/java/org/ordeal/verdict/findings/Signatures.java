@@ -198,8 +198,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       Set<String> named = sought.namedGroups().keySet();
       String summary = one.anomaly().summary();
       String value = String.valueOf(details.message());
-      // Runs of earlier versions have no position, and are judged as they were then.
-      long position = Objects.requireNonNullElse(details.logPosition(), Long.MAX_VALUE);
+      long position = Objects.requireNonNullElse(details.logPosition(), -1L);
       return run.nodes().traces().getOrDefault(node, List.of()).stream()
           .filter(_ -> isWitness(node, named, one))
           .filter(line -> !named.contains("message") || line.contains(value))

@@ -84,7 +84,7 @@ class RecognitionTest {
   /** Recognises results by the description and the log of n0 that a folder has. */
   private static Results recognise(Path run, Results results) {
     RunInfo info = Documents.read(run.resolve("run.json"), RunInfo.class);
-    // The part "nodes" of an evidence.json that was stored before it had the key "lastLogs".
+    // The part "nodes" of an evidence.json.
     Path stored = run.resolve("nodes.json");
     Map<String, String> logs =
         Files.exists(stored) ? Documents.read(stored, Nodes.class).lastLogs() : Map.of();
@@ -362,7 +362,7 @@ class RecognitionTest {
           unsynced-queues  | "ends-process"]             | "ends-process","stops-cleanly"]
           last-copy        | cuts-network                | slows-network
           epoch-file       | CheckpointFile              | MappedFile
-          epoch-file       | (n2 did not.*?)Number       | $1Other
+          epoch-file       | ("n2":.*?)Number            | $1Other
           epoch-file       | "node":"n1"                 | "node":"n7"
           epoch-file       | ,"drops-unsynced"           | ''
           dropped-timers   | "check":"delay"             | "check":"pops"
