@@ -1,5 +1,6 @@
 package org.ordeal.checks.delivery;
 
+import java.util.Collection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ final class QueuedMessage {
   /** The last message that its sender had got acknowledged for the same queue. */
   @Nullable QueuedMessage before;
 
-  /** The previous message of its queue, of any sender; both are there once. */
+  /** The previous message of its queue, of any sender, also if a loss took it; both were there once. */
   @Nullable QueuedMessage previous;
 
   /** Its queue; its topic if that is not known. */
@@ -122,7 +123,33 @@ final class QueuedMessage {
         .filter(QueuedMessage::isOfferedOnce)
         .sorted(Comparator.comparingLong(one -> one.offset))
         .forEachOrdered(one -> one.previous = ends.put(one.queue, one));
+    linkLost(all.values());
     return all;
+  }
+
+  /**
+   * Links each lost message to the message that its broker had stored just before it. An offset may
+   * have had several messages; the last one that was sent before the acknowledgement counts.
+   */
+  private static void linkLost(Collection<QueuedMessage> all) {
+    List<QueuedMessage> lost = all.stream().filter(one -> !one.offered && one.isAcknowledgedOnce()).toList();
+    if (lost.isEmpty()) {
+      return;
+    }
+    Map<QueueOffset, List<QueuedMessage>> occupants = new HashMap<>();
+    for (QueuedMessage one : all) { one.copies.forEach(place -> occupants.computeIfAbsent(place, any -> new ArrayList<>()).add(one)); }
+    for (QueuedMessage message : lost) {
+      message.previous =
+          occupants.getOrDefault(new QueueOffset(message.queue, message.offset - 1), List.of()).stream()
+              .filter(one -> one.send.invokedAt() < message.send.completedAt())
+              .max(Comparator.comparingInt(one -> one.send.invokedAt()))
+              .filter(one -> one.isAcknowledgedOnce() && one.send.node().equals(message.send.node()))
+              .orElse(null);
+    }
+  }
+
+  private boolean isAcknowledgedOnce() {
+    return send.ok() && copies.size() == 1;
   }
 
   boolean isOfferedOnce() {

@@ -226,6 +226,42 @@ class GroupsCheckTest {
     assertFinds(anomaly);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ORDERLY, a, b, false, 0",
+    "ORDERLY, b, a, false, 1",
+    "ORDERLY, b, a, true, 1",
+    "ORDERLY_POP, b, a, false, 1",
+    "PUSH, b, a, false, 0"
+  })
+  void shouldWantTheOrderAcrossSendersOfMessagesThatAreLostLater(
+      ConsumerKind kind, String first, String second, boolean firstSurvives, long violations) {
+    join(kind, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "kept");
+    if (firstSurvives) {
+      queue.add("a");
+    }
+    at(2).on(QUEUE).invoke(4, "send", "b").invoke(3, "send", "a");
+    script.ok(4, List.of(2L, "b")).ok(3, List.of(1L, "a"));
+    consume(4, "kept", first, second);
+    kill(5, 6);
+
+    assertThat(settled().count(AnomalyKind.ORDER_VIOLATION)).isEqualTo(violations);
+  }
+
+  @Test
+  void shouldNotOrderALostMessageBehindTheNewMessageAtThePreviousOffset() {
+    join(ConsumerKind.ORDERLY, Filter.ALL, false, Subscription.ENDLESS);
+    at(1).on(QUEUE).invoke(3, "send", "a").ok(3, List.of(0L, "a"));
+    script.invoke(4, "send", "b").ok(4, List.of(1L, "b"));
+    consume(2, "a", "b");
+    kill(3, 4);
+    send(5, "new");
+    consume(6, "new");
+
+    assertThat(settled().count(AnomalyKind.ORDER_VIOLATION)).isZero();
+  }
+
   @Test
   void shouldWantTheOrderOfAnOrderlyPopWhateverFailed() {
     join(ConsumerKind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
