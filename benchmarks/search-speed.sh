@@ -66,7 +66,9 @@ for part in "$@"; do
     build) build ;;
     single-old) measure run durability "${single[@]}" --topology single --nameservers 1 --faults power-loss:all --time 12s ;;
     single-new) measure explore "${single[@]}" --time 60s ;;
-    controller-old) measure "${controller[@]}" --queues 2 --faults partition:leader-site --time 15s ;;
+    controller-old)
+      echo "{$load}" >"$dir/two-queues.json"
+      measure "${controller[@]}" --spec "$dir/two-queues.json" --faults partition:leader-site --time 15s ;;
     controller-new)
       echo "{$load,\"faults\":{\"schedule\":$(schedule)}}" >"$dir/controller.json"
       measure "${controller[@]}" --spec "$dir/controller.json" --verbose ;;
