@@ -17,10 +17,16 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.cli.options.RunOptions;
 import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.history.GuaranteeKind;
+import org.ordeal.model.run.RunSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /** The pages for users: their commands, their links and their translations. */
 class DocumentationTest {
@@ -53,6 +59,34 @@ class DocumentationTest {
                 assertThatCode(() -> parse(line.group(1)))
                     .as(line.group())
                     .doesNotThrowAnyException());
+  }
+
+  /** A stated SYNC_FLUSH would make the run unknown on a machine without FUSE. */
+  @ParameterizedTest
+  @CsvSource({"'', false", "' --flush sync', true"})
+  void shouldBeginTheReadmeWithARunThatNeedsNoFaultDisks(String added, boolean demandsSync)
+      throws IOException {
+    String first =
+        COMMAND
+            .matcher(Files.readString(HOME.resolve("README.md")))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+
+    RunSpec run = request(first + added);
+
+    assertThat(run.mustTest().contains(GuaranteeKind.SYNCED)).isEqualTo(demandsSync);
+  }
+
+  private static RunSpec request(String line) {
+    CommandSpec command = parse(line).subcommand().commandSpec();
+    return command.mixins().values().stream()
+        .map(CommandSpec::userObject)
+        .filter(RunOptions.class::isInstance)
+        .map(options -> ((RunOptions) options).request("durability"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -121,11 +155,11 @@ class DocumentationTest {
                 .formatted(sum.getValue()));
   }
 
-  private static void parse(String line) {
+  private static ParseResult parse(String line) {
     List<String> args = new ArrayList<>();
     WORD.matcher(line).results().forEach(w -> args.add(w.group().replaceAll("^['\"]|['\"]$", "")));
     String[] arguments = args.toArray(String[]::new);
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-    Main.commandLine(nowhere, nowhere, arguments).parseArgs(arguments);
+    return Main.commandLine(nowhere, nowhere, arguments).parseArgs(arguments);
   }
 }

@@ -1,7 +1,7 @@
 package org.ordeal.checks.delivery;
 
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,7 +34,9 @@ final class QueuedMessage {
   /** The last message that its sender had got acknowledged for the same queue. */
   @Nullable QueuedMessage before;
 
-  /** The previous message of its queue, of any sender, also if a loss took it; both were there once. */
+  /**
+   * The previous message of its queue, of any sender, also if a loss took it; both were there once.
+   */
   @Nullable QueuedMessage previous;
 
   /** Its queue; its topic if that is not known. */
@@ -132,18 +134,25 @@ final class QueuedMessage {
    * have had several messages; the last one that was sent before the acknowledgement counts.
    */
   private static void linkLost(Collection<QueuedMessage> all) {
-    List<QueuedMessage> lost = all.stream().filter(one -> !one.offered && one.isAcknowledgedOnce()).toList();
+    List<QueuedMessage> lost =
+        all.stream().filter(one -> !one.offered && one.isAcknowledgedOnce()).toList();
     if (lost.isEmpty()) {
       return;
     }
     Map<QueueOffset, List<QueuedMessage>> occupants = new HashMap<>();
-    for (QueuedMessage one : all) { one.copies.forEach(place -> occupants.computeIfAbsent(place, any -> new ArrayList<>()).add(one)); }
+    for (QueuedMessage one : all) {
+      one.copies.forEach(
+          place -> occupants.computeIfAbsent(place, any -> new ArrayList<>()).add(one));
+    }
     for (QueuedMessage message : lost) {
       message.previous =
-          occupants.getOrDefault(new QueueOffset(message.queue, message.offset - 1), List.of()).stream()
+          occupants
+              .getOrDefault(new QueueOffset(message.queue, message.offset - 1), List.of())
+              .stream()
               .filter(one -> one.send.invokedAt() < message.send.completedAt())
               .max(Comparator.comparingInt(one -> one.send.invokedAt()))
-              .filter(one -> one.isAcknowledgedOnce() && one.send.node().equals(message.send.node()))
+              .filter(
+                  one -> one.isAcknowledgedOnce() && one.send.node().equals(message.send.node()))
               .orElse(null);
     }
   }

@@ -41,7 +41,8 @@ class MigrationsTest {
           exploration.json | {'doubts':['Cut.']} | /doubts | [{'kind':'undecided-check','sentence':'Cut.'}]
           conformance.json | {'cases':[{'comparison':{'outcome':'UNSTEADY'}}]} | /cases/0/comparison/outcome | 'FLAKY'
           """)
-  void shouldConvertAnOlderDocumentAndLeaveItsFileAlone(String name, String stored, String part, String current) throws IOException {
+  void shouldConvertAnOlderDocumentAndLeaveItsFileAlone(
+      String name, String stored, String part, String current) throws IOException {
     Path file = write(name, stored);
 
     assertThat(Documents.read(file, JsonNode.class).at(part)).hasToString(json(current));
@@ -61,7 +62,17 @@ class MigrationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "null", "[]", "7", "{", "{}", "{'faults':[{'took':true,'traits':7}]}", "{'faults':7,'failures':[1],'exposure':[]}"})
+  @ValueSource(
+      strings = {
+        "",
+        "null",
+        "[]",
+        "7",
+        "{",
+        "{}",
+        "{'faults':[{'took':true,'traits':7}]}",
+        "{'faults':7,'failures':[1],'exposure':[]}"
+      })
   void shouldRefuseACorruptDocumentOfAnOlderRunByItsName(String stored) throws IOException {
     Path file = write("results.json", stored);
 
