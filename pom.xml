@@ -46,6 +46,7 @@
     <module>harness/verdict</module>
     <module>harness/findings</module>
     <module>harness/gate</module>
+    <module>harness/simulation</module>
     <module>harness/cluster</module>
     <module>harness/stores</module>
     <module>harness/lint</module>

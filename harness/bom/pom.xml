@@ -51,6 +51,11 @@
       </dependency>
       <dependency>
         <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-gate</artifactId>
         <version>${project.version}</version>
       </dependency>

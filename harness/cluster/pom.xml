@@ -28,6 +28,10 @@
       <artifactId>ordeal-workloads</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-simulation</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
     </dependency>

@@ -3,16 +3,10 @@ package org.ordeal.faults.disk;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,17 +35,20 @@ import org.ordeal.faults.disk.control.ControlSecret;
  * secret}; any other is refused.
  */
 public class DiskControl implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final URI address;
-  private final ControlSecret secret;
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
+  private final DiskTransport transport;
+
+  /** Carries one request, and returns the body of its answer. A request may have an empty body. */
+  @FunctionalInterface
+  public interface DiskTransport {
+    String send(String method, String path, String body) throws DiskException;
+  }
+
+  public DiskControl(DiskTransport transport) {
+    this.transport = transport;
+  }
 
   /**
    * A control for the daemon at an address such as {@code http://127.0.0.1:7777}; does not connect
@@ -60,12 +57,12 @@ public class DiskControl implements AutoCloseable {
    * @param secret that the daemon at this address has made
    */
   public DiskControl(URI address, ControlSecret secret) {
-    this.address = address;
-    this.secret = secret;
+    this(new HttpDiskTransport(address, secret));
   }
 
+  /** Returns where the daemon listens; only for a control that was made for an address. */
   public URI address() {
-    return address;
+    return ((HttpDiskTransport) transport).address();
   }
 
   /** Creates and mounts a disk. It serves when this returns. */
@@ -174,7 +171,9 @@ public class DiskControl implements AutoCloseable {
   /** Gives back the connection; the daemon goes on. */
   @Override
   public void close() {
-    client.shutdownNow();
+    if (transport instanceof HttpDiskTransport http) {
+      http.close();
+    }
   }
 
   private static String at(String disk) {
@@ -188,32 +187,9 @@ public class DiskControl implements AutoCloseable {
   /** Sends one request, and returns the body of its answer. */
   public String call(String method, String path, @Nullable Object body) throws DiskException {
     try {
-      HttpRequest.Builder request =
-          HttpRequest.newBuilder(address.resolve(path))
-              .timeout(TIMEOUT)
-              .header(ControlSecret.HEADER, secret.headerValue());
-      if (body == null) {
-        request.method(method, BodyPublishers.noBody());
-      } else {
-        request.header("Content-Type", "application/json");
-        request.method(method, BodyPublishers.ofString(JSON.writeValueAsString(body)));
-      }
-      HttpResponse<String> response =
-          client.send(request.build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
-      if (response.statusCode() >= 300) {
-        throw new DiskException(
-            JSON.readTree(response.body()).path("error").asText(response.body()));
-      }
-      return response.body();
-    } catch (DiskException e) {
-      throw e;
-    } catch (IOException e) {
-      throw new DiskException(
-          "The disk daemon at " + address + " did not answer " + method + " " + path + ": " + e, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new DiskException(
-          "Interrupted while the disk daemon answered " + method + " " + path + ".", e);
+      return transport.send(method, path, body == null ? "" : JSON.writeValueAsString(body));
+    } catch (JsonProcessingException e) {
+      throw new DiskException("A request to the disks could not be written: " + e, e);
     }
   }
 

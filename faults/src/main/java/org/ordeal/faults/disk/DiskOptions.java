@@ -121,4 +121,20 @@ public record DiskOptions(
         hostAndPort,
         durabilityLog);
   }
+
+  /** The same on a host whose own disk is never synced. */
+  public DiskOptions withoutHostSync() {
+    return new DiskOptions(
+        name,
+        backing,
+        mountPoint,
+        metadata,
+        dataAgeMillis,
+        metadataAgeMillis,
+        dirtyBytes,
+        flushOnReplace,
+        false,
+        link,
+        durabilityLog);
+  }
 }

@@ -67,4 +67,9 @@ public interface Addresses {
    * it.
    */
   Path store(PlannedNode node);
+
+  /** Returns whether a server that listens on all addresses would get those of other nodes too. */
+  default boolean sharesHost(PlannedNode node) {
+    return bindAddress(node).startsWith("127.");
+  }
 }

@@ -37,7 +37,8 @@ class ArchitectureTest {
           Map.entry("findings", List.of("verdict")),
           Map.entry("gate", List.of("model")),
           Map.entry("lint", List.of("findings")),
-          Map.entry("cluster", List.of("model", "faults", "workloads")),
+          Map.entry("simulation", List.of()),
+          Map.entry("cluster", List.of("model", "faults", "workloads", "simulation")),
           Map.entry("conformance", List.of("cluster", "reports")),
           Map.entry("stores", List.of("cluster", "verdict")),
           Map.entry("runner", List.of("stores", "reports")),
@@ -131,6 +132,10 @@ class ArchitectureTest {
         .areStatic()
         .and()
         .doNotHaveModifier(JavaModifier.SYNTHETIC)
+        .and()
+        // The JDK calls the simulation through static methods.
+        .areDeclaredInClassesThat()
+        .resideOutsideOfPackage("org.ordeal.simulation..")
         .should()
         .beFinal()
         .check(HARNESS);

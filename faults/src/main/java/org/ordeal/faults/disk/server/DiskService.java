@@ -1,13 +1,11 @@
 package org.ordeal.faults.disk.server;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.CorruptionReport;
 import org.ordeal.faults.disk.DiskInfo;
@@ -22,16 +20,12 @@ import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
  * All disks of the daemon. Thread-safe; a cut and a change of the set of disks exclude one another.
  */
 final class DiskService {
-  private final @Nullable Path helper;
+  private final DiskMount.Mounter mounter;
   private final SortedMap<String, MountedDisk> disks = new TreeMap<>();
   private final SortedMap<String, DiskPlaces> places = new TreeMap<>();
 
-  /**
-   * A service without disks; {@code helper} as of {@link
-   * org.ordeal.faults.disk.fuse.FuseMount#mount}.
-   */
-  DiskService(@Nullable Path helper) {
-    this.helper = helper;
+  DiskService(DiskMount.Mounter mounter) {
+    this.mounter = mounter;
   }
 
   synchronized DiskInfo create(DiskOptions options) throws IOException {
@@ -47,7 +41,7 @@ final class DiskService {
                     .formatted(options.name(), name, taken.backing(), taken.mountPoint()));
           }
         });
-    MountedDisk disk = new MountedDisk(options, helper);
+    MountedDisk disk = new MountedDisk(options, mounter);
     disks.put(options.name(), disk);
     places.put(options.name(), wanted);
     return disk.info();
@@ -86,7 +80,9 @@ final class DiskService {
                     new NamedVolume(disk.options().name(), disk.volume(), disk.toxics().waiting()))
             .toList();
     PowerLossReport report = PowerCut.cut(targets, spec);
-    hit.forEach(MountedDisk::forgetNames);
+    for (MountedDisk disk : hit) {
+      disk.mount().forgetAll();
+    }
     return report;
   }
 
@@ -94,7 +90,7 @@ final class DiskService {
     MountedDisk disk = disk(name);
     disk.endRecord();
     DamageResult outcome = disk.damage().inflict(corruption);
-    disk.forgetContents(outcome.inodes());
+    disk.mount().forgetContents(outcome.inodes());
     return outcome.report();
   }
 

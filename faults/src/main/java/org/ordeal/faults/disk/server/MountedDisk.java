@@ -4,19 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.DiskInfo;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.DiskOptions.DurabilityTarget;
 import org.ordeal.faults.disk.DiskStatistics;
-import org.ordeal.faults.disk.Unmounting;
-import org.ordeal.faults.disk.fuse.FuseMount;
-import org.ordeal.faults.disk.fuse.FuseSession;
 import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.trace.DiskOp;
@@ -28,17 +20,14 @@ import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /** One disk: its volume, its faults, its mount. Thread-safe. */
 final class MountedDisk {
-  private static final long NOTIFY_MILLIS = 3_000;
 
   private final DiskOptions options;
   private final Volume volume;
   private final Toxics toxics;
   private final Damage damage;
-  private final KernelPages kernel;
-  private final @Nullable LinkedPath link;
-  private final FuseSession session;
+  private final DiskMount mount;
 
-  MountedDisk(DiskOptions options, @Nullable Path helper) throws IOException {
+  MountedDisk(DiskOptions options, DiskMount.Mounter mounter) throws IOException {
     this.options = options;
     makeDirectory(options.backing());
     makeDirectory(options.mountPoint());
@@ -54,43 +43,25 @@ final class MountedDisk {
                 options.dirtyBytes(),
                 options.flushOnReplace(),
                 options.hostSync()));
-    List<AutoCloseable> made = new ArrayList<>(List.of(volume));
+
     this.toxics = new Toxics(options.name());
     this.damage = new Damage(volume, PathBytes.bytesOf(sibling(backing, "snapshots")));
-    this.kernel = new KernelPages(volume, options.mountPoint());
+
     volume.setToxics(toxics);
     try {
       DurabilityTarget dates = options.durabilityLog();
       if (dates != null) {
         volume.setDurabilityLog(new DurabilityLog(dates.file(), dates.originNanos()));
       }
-      this.link =
-          options.link() == null ? null : new LinkedPath(volume, options.name(), options.link());
-      if (link != null) {
-        made.add(link);
-      }
-      FileSystemRequests requests =
-          new FileSystemRequests(
-              volume,
-              toxics,
-              link == null ? new DirectPath(volume) : link,
-              file -> inBackground(() -> kernel.fetch(file)));
-      String source =
-          DiskOptions.MOUNT_SOURCE_PREFIX + ProcessHandle.current().pid() + ":" + options.name();
-      this.session =
-          new FuseSession(
-              FuseMount.mount(source, options.mountPoint(), helper), options.name(), requests);
-      made.add(session);
-      made.add(() -> Unmounting.lazily(options.mountPoint()));
-      session.start();
+      this.mount = mounter.mount(options, volume, toxics);
     } catch (IOException | RuntimeException | Error e) {
-      undo(made, e);
+      undo(List.of(volume), e);
       throw e;
     }
   }
 
   /** Takes away what was made for a disk that is not to be, last things first. */
-  private static void undo(List<AutoCloseable> made, Throwable reason) {
+  static void undo(List<AutoCloseable> made, Throwable reason) {
     for (AutoCloseable each : made.reversed()) {
       try {
         each.close();
@@ -131,8 +102,7 @@ final class MountedDisk {
   }
 
   DiskInfo info() {
-    return new DiskInfo(
-        options, volume.epoch(), link == null ? null : link.target(), toxics.list());
+    return new DiskInfo(options, volume.epoch(), mount.linkTarget(), toxics.list());
   }
 
   DiskStatistics statistics() {
@@ -143,7 +113,7 @@ final class MountedDisk {
         c.dirtyPages.sum(),
         c.lateWritesDiscarded.sum(),
         c.hostRefusal(),
-        link == null ? null : link.statistics());
+        mount.linkStatistics());
   }
 
   /**
@@ -151,7 +121,7 @@ final class MountedDisk {
    * holds them back.
    */
   boolean fetchFromKernel() {
-    return inBackground(() -> kernel.fetch(null));
+    return mount.fetchMappedPages();
   }
 
   /** Adds a mark to the record, after all that programs have stored into memory maps. */
@@ -180,33 +150,8 @@ final class MountedDisk {
     }
   }
 
-  /** After a cut: makes the kernel look every name up anew. */
-  void forgetNames() {
-    Set<String> names = new TreeSet<>(volume.namesBeforeCut());
-    inBackground(
-        () -> {
-          names.forEach(name -> session.forgetName(Volume.ROOT, name));
-          session.forgetContent(Volume.ROOT, 0, 0);
-        });
-  }
-
-  /** After damage: makes the kernel read these inodes anew. */
-  void forgetContents(List<Long> inodes) {
-    inBackground(() -> inodes.forEach(inode -> session.forgetContent(inode, 0, 0)));
-  }
-
-  /**
-   * The kernel may make these wait for requests that a fault holds back: never in the thread that
-   * could heal it. Returns whether the work was done in time.
-   */
-  private static boolean inBackground(Runnable work) {
-    Thread thread = Thread.ofPlatform().daemon().name("kernel-notices").start(work);
-    try {
-      thread.join(NOTIFY_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return !thread.isAlive();
+  DiskMount mount() {
+    return mount;
   }
 
   /** Makes everything that the disk holds durable. */
@@ -225,13 +170,7 @@ final class MountedDisk {
       System.err.println(e.getMessage());
     }
     fetchFromKernel();
-    boolean gone =
-        Unmounting.gently(options.mountPoint()) || Unmounting.byForce(options.mountPoint());
-    session.awaitEnd(TimeUnit.SECONDS.toMillis(3));
-    session.close();
-    if (link != null) {
-      link.close();
-    }
+    boolean gone = mount.unmount();
     volume.close();
     damage.close();
     if (!gone) {

@@ -22,7 +22,7 @@ class MountedDiskIT {
         DiskOptions.of("refused", directory.resolve("durable"), directory.resolve("mount"));
     for (DiskOptions options : new DiskOptions[] {disk, disk.withLink("127.0.0.1:1")}) {
       Set<Thread> before = Thread.getAllStackTraces().keySet();
-      assertThatThrownBy(() -> new MountedDisk(options, Path.of("/bin/false")))
+      assertThatThrownBy(() -> new MountedDisk(options, FuseDiskMount.with(Path.of("/bin/false"))))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("did not mount");
       assertThat(directory.resolve(".durable.orphans")).doesNotExist();

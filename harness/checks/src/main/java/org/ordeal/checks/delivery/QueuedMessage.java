@@ -167,7 +167,7 @@ final class QueuedMessage {
 
   private boolean isLastIn(Map<String, NavigableMap<Long, QueueOccupant>> queues) {
     QueueOccupant there = queues.getOrDefault(queue, new TreeMap<>()).get(offset);
-    return there != null && there.message == this;
+    return there != null && there.message.equals(this);
   }
 
   private void close(boolean stored, Predicate<QueueOccupant> stays) {
@@ -223,5 +223,16 @@ final class QueuedMessage {
   /** Returns the acknowledgement, or else the invocation of the send. */
   Operation witness() {
     return acknowledgement == null ? send.invocation() : acknowledgement;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+
+  /** In a simulation all identity hashes are equal. */
+  @Override
+  public int hashCode() {
+    return value.hashCode();
   }
 }

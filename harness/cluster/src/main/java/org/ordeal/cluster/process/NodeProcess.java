@@ -13,11 +13,11 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.HostsFile;
 import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
+import org.ordeal.cluster.runtime.NodeSoftware;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.runtime.ServerNode;
 import org.ordeal.cluster.runtime.SignalThrottle;
@@ -35,19 +35,10 @@ final class NodeProcess extends ServerNode {
   /** Variables of the harness that a node gets too; nothing else leaks in. */
   private static final List<String> INHERITED = List.of("PATH", "HOME", "LANG", "LC_ALL", "TZ");
 
-  /**
-   * One of the programs that a node can run.
-   *
-   * @param system name of the system that it belongs to
-   */
-  record Software(String system, NodeProgram program) {}
-
-  private final Software own;
-  private final @Nullable Software upgrade;
+  private final NodeSoftware software;
   private final Spawner spawner;
   private final ProcessRegister register;
 
-  private volatile NodeProgram program;
   private volatile @Nullable Process process;
   private volatile @Nullable ProcStat identity;
   private final Object pausing = new Object();
@@ -57,14 +48,12 @@ final class NodeProcess extends ServerNode {
   /**
    * Creates a node that has not been started yet.
    *
-   * @param upgrade what it can run instead of its own; null for nothing
    * @param ports where it will listen, as the harness dials them; the one for clients first
    * @param clock its own clock in its directory; null for the machine's
    */
   NodeProcess(
       PlannedNode member,
-      Software own,
-      @Nullable Software upgrade,
+      NodeSoftware software,
       Path directory,
       Path store,
       List<InetSocketAddress> ports,
@@ -72,21 +61,19 @@ final class NodeProcess extends ServerNode {
       ProcessRegister register,
       @Nullable NodeClock clock) {
     super(member, directory, store, ports, clock);
-    this.own = own;
-    this.upgrade = upgrade;
-    this.program = own.program();
+    this.software = software;
     this.spawner = spawner;
     this.register = register;
   }
 
   @Override
   protected boolean readsHostsFile() {
-    return !program.isForeign();
+    return !software.program().isForeign();
   }
 
   /** Returns whether it is seen to run without a way to resolve the names of nodes. */
   boolean lacksNames() {
-    return program.isForeign() && pid().stream().anyMatch(NodeClock::isMissingIn);
+    return software.program().isForeign() && pid().stream().anyMatch(NodeClock::isMissingIn);
   }
 
   @Override
@@ -224,10 +211,10 @@ final class NodeProcess extends ServerNode {
       if (state() != NodeState.GONE) {
         return;
       }
-      if (program.isForeign() && Files.isSymbolicLink(store())) {
+      if (software.program().isForeign() && Files.isSymbolicLink(store())) {
         // An exploration turns the link to each image, and a broker may refuse a link as its store.
         String real = Files.readSymbolicLink(store()).toString();
-        for (var file : program.files().entrySet()) {
+        for (var file : software.program().files().entrySet()) {
           Files.writeString(
               directory.resolve(file.getKey()), file.getValue().replace(store().toString(), real));
         }
@@ -251,34 +238,14 @@ final class NodeProcess extends ServerNode {
   }
 
   @Override
-  public String changeSystem(boolean upgraded) throws FaultException {
-    Software wanted = upgraded ? upgrade : own;
-    if (wanted == null) {
-      return super.changeSystem(true);
-    }
-    synchronized (this) {
-      try {
-        if (state() != NodeState.GONE) {
-          throw new FaultException(
-              "%s cannot change to %s while it runs: %s."
-                  .formatted(member.name(), wanted.system(), stateEvidence()));
-        }
-        program = wanted.program();
-        program.writeFiles(directory);
-        return wanted.system();
-      } catch (IOException e) {
-        throw new FaultException(
-            "The files of %s for %s could not be written: %s."
-                .formatted(member.name(), wanted.system(), e.getMessage()),
-            e);
-      }
-    }
+  public synchronized String changeSystem(boolean upgraded) throws FaultException {
+    return software.change(this, upgraded);
   }
 
   @Override
   public boolean dumpThreads() {
     // The signal ends a program that is no JVM.
-    return !program.isForeign() && state() == NodeState.RUNNING && signal(Signals.QUIT);
+    return !software.program().isForeign() && state() == NodeState.RUNNING && signal(Signals.QUIT);
   }
 
   @Override
@@ -290,13 +257,14 @@ final class NodeProcess extends ServerNode {
 
   private ProcessBuilder builder() {
     ProcessBuilder builder =
-        new ProcessBuilder(program.isForeign() ? program.arguments() : javaCommand());
+        new ProcessBuilder(
+            software.program().isForeign() ? software.program().arguments() : javaCommand());
     builder.directory(directory.toFile());
     builder.environment().keySet().retainAll(INHERITED);
     if (clock != null) {
       builder.environment().putAll(NodeClock.environment(directory));
     }
-    builder.environment().putAll(program.environment());
+    builder.environment().putAll(software.program().environment());
     builder.redirectErrorStream(true);
     builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     builder.redirectOutput(
@@ -306,10 +274,14 @@ final class NodeProcess extends ServerNode {
 
   private List<String> javaCommand() {
     List<String> command = new ArrayList<>();
-    command.add(program.javaHome().map(home -> home + "/bin/java").orElseGet(Machine::java));
-    program.currentAotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
+    command.add(
+        software.program().javaHome().map(home -> home + "/bin/java").orElseGet(Machine::java));
+    software.program().currentAotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
     command.addAll(HostsFile.jvmFlags(member, directory));
-    command.addAll(program.javaArguments(directory, Machine.classPath(program.classPath())));
+    command.addAll(
+        software
+            .program()
+            .javaArguments(directory, Machine.classPath(software.program().classPath())));
     return command;
   }
 

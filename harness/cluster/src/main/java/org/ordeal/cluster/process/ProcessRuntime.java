@@ -1,6 +1,5 @@
 package org.ordeal.cluster.process;
 
-import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,28 +8,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterRuntime.Launch;
-import org.ordeal.cluster.ClusterSpec;
-import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
+import org.ordeal.cluster.runtime.NodeSoftware;
 import org.ordeal.cluster.runtime.ProxyLinks.ProxyServer;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
-import org.ordeal.faults.toxiproxy.link.LinkTap;
-import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunInfo;
@@ -96,7 +91,7 @@ public final class ProcessRuntime implements ClusterRuntime {
       teardown.add(toxiproxy::close);
       Disks disks = Disks.mount(launch, addresses::store, teardown);
       if (disks != null) {
-        ProcStat.read(disks.daemon().process().pid())
+        ProcStat.read(disks.daemonPid().orElseThrow())
             .ifPresent(stat -> slot.register().process(stat, "the daemon of the fault disks"));
       }
       Spawner spawner = new Spawner();
@@ -105,7 +100,7 @@ public final class ProcessRuntime implements ClusterRuntime {
       for (PlannedNode member : launch.spec().members()) {
         nodes.add(node(launch, system, upgrade, member, addresses, spawner, slot.register()));
       }
-      Proxies proxies = new Proxies(toxiproxy, addresses);
+      ProxyServer proxies = new LoopbackProxies(toxiproxy, addresses);
       RunningCluster cluster =
           new ServingCluster(launch, addresses, proxies, disks, nodes, teardown).start();
       if (launch.spec().nodes() > 1
@@ -144,51 +139,22 @@ public final class ProcessRuntime implements ClusterRuntime {
       return new OutsideClient(member, directory);
     }
     BrokerJvm jvm = BrokerJvm.chosen();
-    NodeProgram program =
-        client
-            ? launch.program(member, addresses)
-            : jvm.adapt(
-                system.program(launch.spec(), member, addresses), member, directory, directory);
-    program.writeFiles(directory);
-    ClusterSpec upgraded = launch.upgraded().spec();
+    NodeSoftware software =
+        NodeSoftware.install(
+            launch,
+            system,
+            upgrade,
+            member,
+            addresses,
+            program -> jvm.adapt(program, member, directory, directory));
     return new NodeProcess(
         member,
-        new NodeProcess.Software(launch.system().name(), program),
-        client || upgrade == null
-            ? null
-            : new NodeProcess.Software(
-                upgrade.name(),
-                jvm.adapt(
-                    upgrade.program(upgraded, member, addresses), member, directory, directory)),
+        software,
         directory,
         Files.createDirectories(addresses.store(member)),
         launch.ports(member, addresses),
         spawner,
         register,
         NodeClock.of(launch, member, directory));
-  }
-
-  /** Proxies within this JVM, each on a loopback address of its own. */
-  private record Proxies(EmbeddedToxiproxy server, SlotAddresses addresses) implements ProxyServer {
-
-    @Override
-    public ToxiproxyClient client() {
-      return new ToxiproxyClient(server.host(), server.port());
-    }
-
-    @Override
-    public String listenAddress(PlannedNode from, PlannedNode to, int generation) {
-      return addresses.viewAddress(from, to, generation);
-    }
-
-    @Override
-    public void tap(String proxy, Supplier<LinkTap> taps) {
-      server.tap(proxy, taps);
-    }
-
-    @Override
-    public Optional<LinkTraffic> traffic(String proxy) {
-      return server.statistics(proxy);
-    }
   }
 }

@@ -10,8 +10,11 @@ import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.faults.PlannedNode;
 
 /** The addresses of a cluster in a slot, as {@link org.ordeal.cluster.process} draws them. */
-record SlotAddresses(int slot, ClusterSpec spec, Path directory, boolean direct)
+public record SlotAddresses(int slot, ClusterSpec spec, Path directory, boolean direct)
     implements Addresses {
+
+  /** The slot of each simulated cluster; no real one gets it. */
+  public static final int SIMULATED = 0;
 
   private static final int UNIQUE_BASE = 11_000;
   private static final int UNIQUE_PER_BROKER = 4;
@@ -95,5 +98,10 @@ record SlotAddresses(int slot, ClusterSpec spec, Path directory, boolean direct)
           case PROXY -> 100;
         };
     return first + node.number();
+  }
+
+  @Override
+  public boolean sharesHost(PlannedNode node) {
+    return slot != SIMULATED;
   }
 }

@@ -2,15 +2,18 @@ package org.ordeal.cluster.runtime;
 
 import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec.JvmProfile;
@@ -26,6 +29,8 @@ import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.disk.daemon.StaleMounts;
 import org.ordeal.faults.disk.daemon.StaleMounts.OwnMount;
 import org.ordeal.faults.disk.daemon.StaleMounts.StaleMount;
+import org.ordeal.faults.disk.server.DiskMount;
+import org.ordeal.faults.disk.server.LocalDisks;
 import org.ordeal.faults.storage.DiskLinks;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
@@ -39,8 +44,14 @@ import org.ordeal.model.store.RunDirectory;
  * what is durable lies beside it, in {@value #BACKING}. Thread-safe.
  *
  * <p>To be mounted before any broker starts: the canary cuts the power of each.
+ *
+ * @param daemonPid empty in a simulation
  */
-public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfTest> selfTests) {
+public record Disks(
+    DiskControl control,
+    OptionalLong daemonPid,
+    @Nullable DiskLinks links,
+    List<DiskSelfTest> selfTests) {
 
   /** The directory beside a store that holds what is durable. */
   static final String BACKING = "disk";
@@ -101,22 +112,9 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
               launch.directory().toAbsolutePath().normalize().resolve("nodes/disks"),
               launch.spec().jvms() == JvmProfile.LIGHT_LOAD);
       teardown.add(daemon::close);
-      for (PlannedNode broker : brokers) {
-        Path store = stores.apply(broker);
-        Path dates =
-            new RunDirectory(launch.directory().toAbsolutePath()).durabilityLog(broker.name());
-        Documents.saveText(dates, ""); // The daemon has no umask: its file would be open to all.
-        DiskOptions options =
-            DiskOptions.of(broker.name(), store.resolveSibling(BACKING), store)
-                .with(wanted.writeBack(), new DurabilityTarget(dates, launch.originNanos()));
-        if (links == null) {
-          daemon.control().create(options);
-        } else {
-          links.create(daemon.control(), options);
-        }
-      }
-      List<String> names = brokers.stream().map(PlannedNode::name).toList();
-      return new Disks(daemon, links, List.copyOf(DiskSelfTest.prove(daemon.control(), names)));
+      List<DiskSelfTest> selfTests =
+          create(launch, wanted, stores, daemon.control(), links, UnaryOperator.identity());
+      return new Disks(daemon.control(), OptionalLong.of(daemon.process().pid()), links, selfTests);
     } catch (DiskException e) {
       throw new EnvironmentException(
           "The fault disks of this run could not be mounted (ORDEAL_FUSE=off leaves them out, and the flush mode untested): "
@@ -125,8 +123,61 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
     }
   }
 
-  public DiskControl control() {
-    return daemon.control();
+  /** Does as {@link #mount}, with disks that this JVM serves to the nodes that it simulates. */
+  public static @Nullable Disks simulate(
+      Launch launch,
+      Function<PlannedNode, Path> stores,
+      DiskMount.Mounter mounter,
+      Teardown teardown)
+      throws DiskException {
+    StoreDisks wanted = launch.provisions().disks();
+    if (wanted == null) {
+      return null;
+    }
+    List<Path> mountPoints = launch.spec().members(NodeKind.BROKER).stream().map(stores).toList();
+    // Unmounted, a store has the same files as its backing directory.
+    teardown.add(
+        () -> mountPoints.forEach(store -> FileTree.discard(store.resolveSibling(BACKING))));
+    DiskControl control = LocalDisks.mountedBy(mounter);
+    teardown.add(
+        () -> {
+          try {
+            control.shutdown();
+          } catch (DiskException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+    List<DiskSelfTest> selfTests =
+        create(launch, wanted, stores, control, null, DiskOptions::withoutHostSync);
+    return new Disks(control, OptionalLong.empty(), null, selfTests);
+  }
+
+  /** Creates a disk for each broker, and returns what the self-test has seen on them. */
+  private static List<DiskSelfTest> create(
+      Launch launch,
+      StoreDisks wanted,
+      Function<PlannedNode, Path> stores,
+      DiskControl control,
+      @Nullable DiskLinks links,
+      UnaryOperator<DiskOptions> adapt)
+      throws DiskException {
+    List<PlannedNode> brokers = launch.spec().members(NodeKind.BROKER);
+    for (PlannedNode broker : brokers) {
+      Path store = stores.apply(broker);
+      Path dates =
+          new RunDirectory(launch.directory().toAbsolutePath()).durabilityLog(broker.name());
+      Documents.saveText(dates, ""); // The daemon has no umask: its file would be open to all.
+      DiskOptions options =
+          DiskOptions.of(broker.name(), store.resolveSibling(BACKING), store)
+              .with(wanted.writeBack(), new DurabilityTarget(dates, launch.originNanos()));
+      if (links == null) {
+        control.create(adapt.apply(options));
+      } else {
+        links.create(control, options);
+      }
+    }
+    List<String> names = brokers.stream().map(PlannedNode::name).toList();
+    return List.copyOf(DiskSelfTest.prove(control, names));
   }
 
   /** Returns the requirements of faults that these disks meet. */

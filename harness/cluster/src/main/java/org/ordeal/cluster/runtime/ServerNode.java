@@ -21,7 +21,7 @@ public abstract class ServerNode implements ClusterNode {
 
   protected final PlannedNode member;
   protected final Path directory;
-  protected final @Nullable NodeClock clock;
+  protected final @Nullable WallClock clock;
   private final Path store;
   private final List<InetSocketAddress> ports;
 
@@ -35,7 +35,7 @@ public abstract class ServerNode implements ClusterNode {
       Path directory,
       Path store,
       List<InetSocketAddress> ports,
-      @Nullable NodeClock clock) {
+      @Nullable WallClock clock) {
     this.member = member;
     this.directory = directory;
     this.store = store;

@@ -62,7 +62,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
 
-/** A running cluster of either runtime, which asks its nodes over the wire. */
+/** A running cluster of any runtime, which asks its nodes over the wire. */
 public final class ServingCluster implements RunningCluster {
 
   private static final int MAX_REFUSALS = 15;
@@ -244,7 +244,7 @@ public final class ServingCluster implements RunningCluster {
     Map<String, Long> ids = new HashMap<>(Map.of("harness", ProcessHandle.current().pid()));
     nodes.forEach(node -> node.localPid().ifPresent(pid -> ids.put(node.name(), pid)));
     if (disks != null) {
-      ids.put("disks", disks.daemon().process().pid());
+      disks.daemonPid().ifPresent(pid -> ids.put("disks", pid));
     }
     return ids;
   }

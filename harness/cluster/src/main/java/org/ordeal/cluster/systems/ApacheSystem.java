@@ -280,7 +280,7 @@ record ApacheSystem(
   static Map<String, String> ownAddress(PlannedNode node, Addresses addresses) {
     String address = addresses.bindAddress(node);
     try {
-      return address.startsWith("127.")
+      return addresses.sharesHost(node)
           ? NodeClock.binding(addresses.directory(node), address)
           : Map.of();
     } catch (IOException e) {

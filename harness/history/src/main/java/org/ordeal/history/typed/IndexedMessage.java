@@ -3,6 +3,7 @@ package org.ordeal.history.typed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.typed.Op.DecisionOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
@@ -48,6 +49,17 @@ public final class IndexedMessage {
   /** Returns the operations that told a broker this decision on its transaction, in order. */
   public Stream<DecisionOp> decided(TransactionDecision decision) {
     return decisions.stream().filter(told -> told.decision() == decision);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+
+  /** In a simulation all identity hashes are equal. */
+  @Override
+  public int hashCode() {
+    return number;
   }
 
   @Override

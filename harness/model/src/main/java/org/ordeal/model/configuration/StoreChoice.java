@@ -83,4 +83,14 @@ public record StoreChoice(List<Topology> topologies, List<Map<String, String>> a
     }
     return choices;
   }
+
+  /** Returns whether some properties of a broker put queues, timers or other state into RocksDB. */
+  public static boolean usesRocksDb(Map<String, String> properties) {
+    return properties.getOrDefault("storeType", "").contains("RocksDB")
+        || properties.entrySet().stream()
+            .anyMatch(
+                one ->
+                    one.getKey().matches("(?i).*(rocksdb|KVService).*")
+                        && Boolean.parseBoolean(one.getValue()));
+  }
 }

@@ -50,8 +50,8 @@ final class HeldMessages {
     long changed = start;
     long took = 0;
     for (long before = -1; before != 0; ) {
-      // Reading the logs must leave processor time to the cluster.
-      Thread.sleep(PAUSE.plusNanos(took));
+      // Reading the logs must leave processor time to the cluster, also where it takes no time.
+      Thread.sleep(PAUSE.plusNanos(Math.max(took, (System.nanoTime() - start) / 4)));
       long begun = System.nanoTime();
       History history = History.of(HistoryMerge.open(clients, events.iterator()));
       Duration waited = Duration.ofNanos(begun - start);

@@ -98,7 +98,11 @@ public record OldStore(Map<String, String> properties, boolean required) {
     SeededRandom random = new SeededRandom(request.seed()).split("store");
     for (StoreChoice choice : choices) {
       if (choice.topologies().contains(request.cluster().topology())) {
-        generated.putAll(random.pick(choice.alternatives()));
+        Map<String, String> picked = random.pick(choice.alternatives());
+        // The simulation does not see what RocksDB writes.
+        if (!request.cluster().simulated() || !StoreChoice.usesRocksDb(picked)) {
+          generated.putAll(picked);
+        }
       }
     }
     if (required && !generated.isEmpty()) {

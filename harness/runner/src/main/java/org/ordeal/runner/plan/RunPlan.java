@@ -200,14 +200,15 @@ public record RunPlan(
     workload = Swarm.alsoOn(needs.upgradeTo(), workload);
     // Only a fault disk can test the flush mode, but it would distort a measurement of speed.
     boolean testsFlush = offers.contains(FaultRequirement.DISK) && !request.load().measuresSpeed();
-    return new RunPlan(
-        request,
-        workload,
-        spec(old.imposedOn(request), workload, store),
-        timetable,
-        Guarantees.required(request.requirement(), documented),
-        rate(request.load(), workload),
-        testsFlush ? needs.withDisks() : needs);
+    return SimulationLimits.checked(
+        new RunPlan(
+            request,
+            workload,
+            spec(old.imposedOn(request), workload, store),
+            timetable,
+            Guarantees.required(request.requirement(), documented),
+            rate(request.load(), workload),
+            testsFlush ? needs.withDisks() : needs));
   }
 
   private static void checkProgram(ProgramSpec program, ClusterSpec spec, ClusterRuntime runtime) {

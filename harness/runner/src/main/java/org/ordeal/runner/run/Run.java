@@ -176,7 +176,56 @@ public final class Run {
 
   private RunOutcome execute(RunDirectory run, NodeDirectories nodes) {
     RunResults results = new RunResults(run, context.checks(), context.reports(), progress);
+    boolean stored = false;
+    try {
+      if (plan.request().cluster().simulated()) {
+        stored = simulate(run);
+      } else {
+        record(run, nodes);
+      }
+    } catch (OrdealException refused) {
+      facts.addInconclusive(String.valueOf(refused.getMessage()));
+      interruption.done(Thread.currentThread());
+      results.abandon(facts.history(clock.startMillis()), facts.evidence(), refused.exitCode());
+      throw refused;
+    }
+    interruption.done(Thread.currentThread());
+    // Files cannot be written by a thread that is interrupted.
+    Thread.interrupted();
+    progress.phase("check");
+    if (!stored) {
+      results.store(facts.history(clock.startMillis()), facts.evidence());
+    }
+    return results.judgeAndSeal();
+  }
 
+  /** Has the run recorded in a simulation, and returns whether history and evidence are stored. */
+  private boolean simulate(RunDirectory run) {
+    HostDisk disk = HostDisk.of(run.path());
+    try (var _ = disk.watch(clock)) {
+      return new SimulatedRun(plan, context, progress).record(run, facts, clock.startMillis());
+    } catch (InterruptedException | ClosedByInterruptException ended) {
+      facts.addInconclusive(ENDED);
+    } catch (IOException | UncheckedIOException ours) {
+      facts.addInconclusive("The run was aborted: %s.".formatted(ours.getMessage()));
+    } finally {
+      disk.requireRoom();
+    }
+    return false;
+  }
+
+  /** Records the run from inside a simulation, with all its rounds, and stores what was seen. */
+  void recordInSimulation(RunDirectory run) {
+    limitNanos = Long.MAX_VALUE / 2;
+    try (NodeDirectories nodes = new NodeDirectories(plan, run, progress)) {
+      record(run, nodes);
+    }
+    new RunResults(run, context.checks(), List.of(), progress)
+        .store(facts.history(clock.startMillis()), facts.evidence());
+  }
+
+  /** Runs the cluster, and gathers the facts. */
+  private void record(RunDirectory run, NodeDirectories nodes) {
     try {
       Documents.write(run.schedule(), plan.schedule());
       if ((plan.request().faults().mixed() || plan.testsAcknowledgements())
@@ -210,18 +259,9 @@ public final class Run {
             .forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
         disk.requireRoom(); // A full disk is the cause of whatever else went wrong.
       }
-    } catch (OrdealException refused) {
-      facts.addInconclusive(String.valueOf(refused.getMessage()));
-      interruption.done(Thread.currentThread());
-      results.abandon(facts.history(clock.startMillis()), facts.evidence(), refused.exitCode());
-      throw refused;
     } catch (IOException | UncheckedIOException ours) {
       facts.addInconclusive("The run was aborted: %s.".formatted(ours.getMessage()));
     }
-    interruption.done(Thread.currentThread());
-    // Files cannot be written by a thread that is interrupted.
-    Thread.interrupted();
-    return results.conclude(facts.history(clock.startMillis()), facts.evidence());
   }
 
   /** Checks the stores that the brokers of Apache RocketMQ have left. */
@@ -273,7 +313,10 @@ public final class Run {
         return;
       }
       ProgramSpec spec = plan.request().load().program();
-      try (var _ = ProcessorWatch.start(cluster, journal, events);
+      try (var _ =
+              plan.request().cluster().simulated()
+                  ? null
+                  : ProcessorWatch.start(cluster, journal, events);
           RunningProgram program =
               spec != null
                   ? new RunningProgram(

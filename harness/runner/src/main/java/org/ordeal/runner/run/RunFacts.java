@@ -167,6 +167,10 @@ final class RunFacts {
     notes.add(note);
   }
 
+  List<Note> notes() {
+    return List.copyOf(notes);
+  }
+
   /** Records that a round of a series begins with the fault at a position. */
   void roundBegins(int firstFault, int faults, Guarantee guarantee) {
     rounds.add(new Round(firstFault, faults, guarantee, null));

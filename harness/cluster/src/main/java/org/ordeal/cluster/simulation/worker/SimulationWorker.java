@@ -1,0 +1,175 @@
+package org.ordeal.cluster.simulation.worker;
+
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.simulation.patch.JdkPatch;
+
+/** A {@link WorkerMain}, seen from the JVM that has started it. For one thread at a time. */
+final class SimulationWorker {
+
+  /** The variable with further options for the JVMs that simulate. */
+  static final String OPTIONS = "ORDEAL_SIMULATION_JAVA_OPTIONS";
+
+  /** Builds whose classes one worker holds. */
+  private static final int MAX_BUILDS = 3;
+
+  /** Trials after which a worker is replaced: a killed RocksDB leaves native memory behind. */
+  private static final int MAX_TRIALS = 200;
+
+  private static final List<String> FLAGS =
+      List.of(
+          "-Xms512m",
+          "-Xmx3g",
+          "-Xmn384m",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:-UsePerfData",
+          "-XX:MetaspaceSize=512m",
+          "-XX:ReservedCodeCacheSize=400m",
+          "-XX:TieredStopAtLevel=1",
+          // Standard output carries the events.
+          "-XX:+DisplayVMOutputToStderr",
+          "-XX:+ErrorFileToStderr",
+          "-XX:-CreateCoredumpOnCrash",
+          "-Xlog:disable",
+          "-ea:org.ordeal...",
+          "--enable-native-access=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow",
+          "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+          "--add-opens=java.base/java.nio=ALL-UNNAMED",
+          "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED",
+          // Netty must use the JDK's channels and buffers, and keep no pool for the whole JVM.
+          "-Dio.netty.transport.noNative=true",
+          "-Dio.netty.noUnsafe=true",
+          "-Dio.netty.noKeySetOptimization=true",
+          "-Dio.netty.noPreferDirect=true",
+          "-Dio.netty.allocator.numDirectArenas=0",
+          "-Dio.netty.allocator.numHeapArenas=0",
+          "-Dio.netty.leakDetection.level=disabled",
+          "-Dio.netty.machineId=02:00:00:00:00:01",
+          "-Dio.netty.processId=1",
+          "-Dslf4j.internal.verbosity=ERROR",
+          "-D" + WorkerMain.SIMULATING + "=true");
+
+  private final Path directory;
+  private final Process process;
+  private final ObjectOutputStream orders;
+  private final DataInputStream events;
+  private final Map<List<String>, String> digestsByBuild = new HashMap<>();
+  private int trials;
+
+  SimulationWorker(JdkPatch patch, List<String> moreOptions) throws IOException {
+    directory = Files.createTempDirectory("ordeal-simulation");
+    List<String> command = new ArrayList<>(List.of(Machine.java()));
+    command.addAll(patch.jvmOptions());
+    command.addAll(FLAGS);
+    command.addAll(List.of("-Djava.io.tmpdir=" + directory, "-Duser.home=" + directory));
+    command.addAll(moreOptions);
+    command.addAll(
+        List.of("-cp", Machine.classPath(NodeProgram.ownClassPath()), WorkerMain.class.getName()));
+    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+    builder.environment().keySet().retainAll(List.of("PATH", "LANG", "LC_ALL"));
+    process = builder.redirectError(errors().toFile()).start();
+    orders = new ObjectOutputStream(process.getOutputStream());
+    events = new DataInputStream(new BufferedInputStream(process.getInputStream()));
+  }
+
+  private Path errors() {
+    return directory.resolve("errors.txt");
+  }
+
+  /** Returns whether it can run an order: it never loads a build a second time. */
+  boolean accepts(TrialOrder order) {
+    Map<List<String>, String> all = new HashMap<>(digestsByBuild);
+    for (int i = 0; i < order.builds().size(); i++) {
+      String loaded = all.put(order.builds().get(i), order.buildDigests().get(i));
+      if (loaded != null && !loaded.equals(order.buildDigests().get(i))) {
+        return false;
+      }
+    }
+    return process.isAlive() && trials < MAX_TRIALS && all.size() <= MAX_BUILDS;
+  }
+
+  /** Runs a trial, and passes its events on. After an exception or a broken trial, end it. */
+  TrialEnd run(TrialOrder order, BiConsumer<String, String> listener) throws InterruptedException {
+    trials++;
+    for (int i = 0; i < order.builds().size(); i++) {
+      digestsByBuild.put(order.builds().get(i), order.buildDigests().get(i));
+    }
+    // An interrupt does not end a read from a pipe.
+    FutureTask<TrialEnd> trial = new FutureTask<>(() -> exchange(order, listener));
+    Thread.ofPlatform().daemon().name("simulation").start(trial);
+    try {
+      return trial.get();
+    } catch (ExecutionException defect) {
+      throw new IllegalStateException(defect.getCause());
+    }
+  }
+
+  private TrialEnd exchange(TrialOrder order, BiConsumer<String, String> listener)
+      throws InterruptedException {
+    List<String> doubts = new ArrayList<>();
+    try {
+      orders.writeObject(order);
+      orders.reset();
+      orders.flush();
+      while (true) {
+        String kind = events.readUTF();
+        String text = events.readUTF();
+        switch (kind) {
+          case WorkerMain.DOUBT -> doubts.add(text);
+          case WorkerMain.FINISHED, WorkerMain.BROKEN -> {
+            return new TrialEnd(kind.equals(WorkerMain.FINISHED), doubts, text);
+          }
+          default -> listener.accept(kind, text);
+        }
+      }
+    } catch (IOException ended) {
+      doubts.add(
+          "The JVM of the simulation ended with exit code %d: %s"
+              .formatted(process.waitFor(), keepErrors(Path.of(order.directory()))));
+      return new TrialEnd(false, doubts, "");
+    }
+  }
+
+  /** Adds the errors of the ended JVM to the log of a trial, and returns their first lines. */
+  private String keepErrors(Path trial) {
+    try {
+      byte[] errors = Files.readAllBytes(errors());
+      Files.write(
+          trial.resolve(WorkerMain.LOG),
+          errors,
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+      return new String(errors, StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> line.length() > 1)
+          .limit(3)
+          .collect(Collectors.joining(" "));
+    } catch (IOException gone) {
+      return "it has left no message.";
+    }
+  }
+
+  /** Kills it, and removes its directory. */
+  void end() {
+    process.destroyForcibly().onExit().join();
+    FileTree.discard(directory);
+  }
+}

@@ -1,0 +1,16 @@
+package org.ordeal.cluster.simulation.worker;
+
+import java.util.List;
+
+/**
+ * The end of a trial in a worker.
+ *
+ * @param doubts a sentence for each way in which the simulator may have changed the outcome
+ * @param statistics steps, virtual time and processor time, in words
+ */
+public record TrialEnd(boolean finished, List<String> doubts, String statistics) {
+
+  public TrialEnd {
+    doubts = List.copyOf(doubts);
+  }
+}

@@ -1,0 +1,96 @@
+package org.ordeal.cluster.simulation.worker;
+
+import java.io.IOException;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.simulation.patch.JdkPatch;
+
+/**
+ * The warm JVMs that simulate, at most one for each processor. They end with this JVM, however it
+ * ends. Thread-safe.
+ */
+public final class WorkerPool implements AutoCloseable {
+
+  private static final WorkerPool SHARED = new WorkerPool(optionsOfUser());
+
+  private final List<String> options;
+  private final Semaphore processors = new Semaphore(Runtime.getRuntime().availableProcessors());
+  private final Deque<SimulationWorker> idle = new ConcurrentLinkedDeque<>();
+
+  /** Makes a pool whose JVMs get further options. */
+  public WorkerPool(List<String> options) {
+    this.options = List.copyOf(options);
+  }
+
+  /** Returns the pool of this JVM. */
+  public static WorkerPool shared() {
+    return SHARED;
+  }
+
+  private static List<String> optionsOfUser() {
+    String options = System.getenv().getOrDefault(SimulationWorker.OPTIONS, "").strip();
+    return options.isEmpty() ? List.of() : List.of(options.split("\\s+"));
+  }
+
+  /**
+   * Runs a trial as soon as a processor is free. An interrupt ends the trial at once.
+   *
+   * @param listener takes the events of the trial's driver, by kind and text
+   * @throws EnvironmentException if this JDK or machine cannot simulate
+   */
+  public TrialEnd run(TrialOrder order, BiConsumer<String, String> listener)
+      throws InterruptedException {
+    processors.acquire();
+    try {
+      SimulationWorker worker = workerFor(order);
+      boolean reusable = false;
+      try {
+        TrialEnd end = worker.run(order, listener);
+        reusable = end.finished();
+        return end;
+      } finally {
+        if (reusable) {
+          idle.push(worker);
+        } else {
+          worker.end();
+        }
+      }
+    } finally {
+      processors.release();
+    }
+  }
+
+  private SimulationWorker workerFor(TrialOrder order) {
+    for (SimulationWorker warm = idle.poll(); warm != null; warm = idle.poll()) {
+      if (warm.accepts(order)) {
+        return warm;
+      }
+      warm.end();
+    }
+    try {
+      return new SimulationWorker(patch(), options);
+    } catch (JdkPatch.UnknownJdkException unknown) {
+      throw new EnvironmentException(String.valueOf(unknown.getMessage()), unknown);
+    } catch (IOException failed) {
+      throw new EnvironmentException(
+          "The simulation could not be started: " + failed + ".", failed);
+    }
+  }
+
+  private synchronized JdkPatch patch() throws IOException {
+    return JdkPatch.cachedIn(Machine.cache("simulation"));
+  }
+
+  /** Ends the idle workers. */
+  @Override
+  public void close() {
+    for (SimulationWorker warm = idle.poll(); warm != null; warm = idle.poll()) {
+      warm.end();
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package org.ordeal.runner.plan;
+
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.runtime.ClusterSecurity;
+import org.ordeal.cluster.systems.JavaBuild;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.configuration.StoreChoice;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.run.RunSpec;
+
+/** What the simulation cannot run. */
+final class SimulationLimits {
+
+  private SimulationLimits() {}
+
+  /** Returns a plan, or throws an {@link ImpossibleException} if it is simulated and cannot be. */
+  static RunPlan checked(RunPlan plan) {
+    Optional<String> beyond =
+        plan.request().cluster().simulated() ? beyond(plan) : Optional.empty();
+    if (beyond.isPresent()) {
+      throw new ImpossibleException(
+          "The simulation cannot run %s: take --runtime process.".formatted(beyond.get()));
+    }
+    return plan;
+  }
+
+  private static Optional<String> beyond(RunPlan plan) {
+    RunSpec request = plan.request();
+    ClusterSpec spec = plan.spec();
+    if (request.load().measuresSpeed()) {
+      return Optional.of("a measurement of speed, since its code takes no time");
+    }
+    if (spec.proxies() > 0) {
+      return Optional.of("Apache's proxy");
+    }
+    if (!new ClusterSecurity(spec).tls().isEmpty()) {
+      return Optional.of("TLS");
+    }
+    if (request.cluster().properties().keySet().stream().anyMatch(Secrets::isSecret)) {
+      return Optional.of("servers with a secret property");
+    }
+    if (spec.members().stream().map(spec::properties).anyMatch(StoreChoice::usesRocksDb)
+        && plan.schedule().faults().stream().anyMatch(one -> one.traits().has(DROPS_UNSYNCED))) {
+      return Optional.of(
+          "a power loss under a store in RocksDB, whose native writes it does not see");
+    }
+    return Stream.concat(Stream.of(request.system()), plan.needs().upgradeTo().stream())
+        .filter(system -> Systems.outline(system).flatMap(JavaBuild::of).isEmpty())
+        .findFirst()
+        .map("%s, which is neither a build of Apache RocketMQ nor the reference"::formatted);
+  }
+}

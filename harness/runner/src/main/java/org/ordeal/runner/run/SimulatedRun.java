@@ -1,0 +1,91 @@
+package org.ordeal.runner.run;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ordeal.cluster.simulation.worker.TrialEnd;
+import org.ordeal.cluster.simulation.worker.TrialOrder;
+import org.ordeal.cluster.simulation.worker.WorkerMain;
+import org.ordeal.cluster.simulation.worker.WorkerPool;
+import org.ordeal.cluster.systems.JavaBuild;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.RunPlan;
+
+/** Has a worker record a simulated run, with a {@link SimulatedDriver} as its first process. */
+final class SimulatedRun {
+
+  private final RunPlan plan;
+  private final List<JavaBuild> builds;
+  private final Progress progress;
+  private String refusal = "";
+
+  SimulatedRun(RunPlan plan, RunContext context, Progress progress) {
+    this.plan = plan;
+    this.builds =
+        Stream.concat(Stream.of(context.system()), Stream.ofNullable(context.upgrade()))
+            .map(system -> JavaBuild.of(system).orElseThrow())
+            .toList();
+    this.progress = progress;
+  }
+
+  /**
+   * Records the run, and returns whether its history and evidence are stored. If they are not, the
+   * facts say why.
+   *
+   * @throws EnvironmentException if this machine cannot simulate
+   */
+  boolean record(RunDirectory run, RunFacts facts, long startMillis)
+      throws IOException, InterruptedException {
+    var request =
+        new SimulatedDriver.DriverRequest(
+            plan.request(), Documents.digest(plan.schedule()), builds, facts.notes());
+    TrialEnd end =
+        WorkerPool.shared()
+            .run(
+                new TrialOrder(
+                    plan.request().seed(),
+                    run.path().toAbsolutePath().toString(),
+                    startMillis,
+                    builds.stream().map(JavaBuild::classPath).toList(),
+                    builds.stream().map(JavaBuild::digest).toList(),
+                    SimulatedDriver.class.getName(),
+                    Documents.text(request)),
+                this::receive);
+    if (!refusal.isEmpty()) {
+      throw new EnvironmentException(refusal);
+    }
+    if (!end.finished()) {
+      end.doubts().forEach(facts::addInconclusive);
+      return false;
+    }
+    progress.detail(end.statistics());
+    amendEvidence(run, end.doubts());
+    return true;
+  }
+
+  private void receive(String kind, String text) {
+    if (kind.equals(SimulatedDriver.REFUSED)) {
+      refusal = text;
+    } else {
+      RelayedProgress.replay(kind, text, progress);
+    }
+  }
+
+  /** Adds the simulator's doubts, and names files as the user finds them. */
+  private static void amendEvidence(RunDirectory run, List<String> doubts) throws IOException {
+    RunEvidence seen = run.evidence().orElseThrow();
+    String quoted = Documents.text(run.path().toString());
+    String text =
+        Documents.text(seen)
+            .replace(WorkerMain.ROOT.toString(), quoted.substring(1, quoted.length() - 1));
+    RunEvidence amended = Documents.strict("The evidence", text, RunEvidence.class);
+    for (String doubt : doubts) {
+      amended = amended.with(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, doubt));
+    }
+    run.write(amended);
+  }
+}

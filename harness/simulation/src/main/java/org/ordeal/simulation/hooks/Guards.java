@@ -1,0 +1,47 @@
+package org.ordeal.simulation.hooks;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.simulation.files.Mounts;
+import org.ordeal.simulation.kernel.JdkThreads;
+import org.ordeal.simulation.kernel.SimulatedThread;
+
+/** The conditions of {@link Diverts}. */
+public final class Guards {
+
+  private Guards() {}
+
+  public static boolean always() {
+    return true;
+  }
+
+  /** Returns whether the caller is a simulated thread. */
+  public static boolean inside() {
+    return SimulatedThread.current() != null;
+  }
+
+  /** Returns whether the caller is simulated, and in no code that runs once in a JVM. */
+  public static boolean inTrial() {
+    SimulatedThread thread = SimulatedThread.current();
+    return thread != null && !thread.runsOnce();
+  }
+
+  public static boolean isSimulated(Thread thread) {
+    return JdkThreads.simulated(thread) != null;
+  }
+
+  /** Returns whether a thread is one that a simulated program has started. */
+  public static boolean isFacade(@Nullable Thread thread) {
+    return thread != null && isSimulated(thread) && !thread.isVirtual();
+  }
+
+  public static boolean isOnDisk(Path path) {
+    Mounts.TrialPath found = Mounts.find(path.toString());
+    return found != null && found.disk() != null;
+  }
+
+  public static boolean copiesFileToDisk(Path source, Path target) {
+    return isOnDisk(target) && Files.isRegularFile(source);
+  }
+}

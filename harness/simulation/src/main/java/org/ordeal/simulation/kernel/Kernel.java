@@ -1,0 +1,294 @@
+package org.ordeal.simulation.kernel;
+
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The scheduler and the clock of one trial. The seed chooses which ready thread runs next; when
+ * none is ready, the clock jumps to the next alarm. A thread loses the processor when it waits, and
+ * by chance at a lock, a compare-and-set or a look at the clock.
+ */
+public final class Kernel {
+
+  /** {@link System#nanoTime} at the start of each trial. */
+  public static final long ORIGIN_NANOS = 1_000_000_000_000L;
+
+  /** Wall-clock time at the start of each trial: 2026-01-01T12:00Z. */
+  public static final long ORIGIN_MILLIS = 1_767_268_800_000L;
+
+  /** Netty spins through the last microseconds before a deadline, so a step must take time. */
+  private static final long STEP_NANOS = 1_000;
+
+  private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
+
+  /** Mean time by which a timeout is late, as with Linux's default timer slack. */
+  private static final long LATE_NANOS = 50_000;
+
+  /** Timeouts in a row after which a thread counts as an idle poller. */
+  private static final int IDLE_TIMEOUTS = 4;
+
+  private static volatile @Nullable Kernel running;
+
+  final Dice dice;
+  final MonitorWaits monitors = new MonitorWaits();
+
+  /** Those of the JVM; a process does not inherit from the one that starts it. */
+  final Properties systemProperties = System.getProperties();
+
+  private final KernelSettings settings;
+  private final Thread carrier = Thread.currentThread();
+  private final Alarms alarms = new Alarms();
+  private final List<SimulatedThread> ready = new ArrayList<>();
+  private final Set<SimulatedProcess> processes = new LinkedHashSet<>();
+  private final Set<String> doubts = new LinkedHashSet<>();
+  private final Dice threadSeeds;
+  private final SpinBrake brake;
+  private final int pointsPerPreemption;
+  private final long idlePollNanos;
+  private long pointsToPreemption = 1;
+  private @Nullable SimulatedThread stepping;
+  private long nanos;
+  private long steps;
+  private long fingerprint;
+  private int threads;
+  private int pids;
+  private boolean finished;
+  private volatile boolean stopped;
+
+  public Kernel(KernelSettings settings) {
+    this.settings = settings;
+    this.dice = new Dice(settings.seed(), "scheduler");
+    this.threadSeeds = new Dice(settings.seed(), "threads");
+    this.brake = new SpinBrake(this, settings.spinningLoops());
+    this.pointsPerPreemption = (int) dice.magnitude(40, 400);
+    this.idlePollNanos = dice.magnitude(5_000_000, 20_000_000);
+  }
+
+  /** Returns the kernel of the trial that this JVM runs now; null between trials. */
+  public static @Nullable Kernel running() {
+    return running;
+  }
+
+  /** Runs a trial on the thread that has made this kernel, until the first process returns. */
+  public KernelReport run(ProcessSetup first, SimulatedProcess.EntryPoint main) {
+    running = this;
+    if (settings.breakNanos() >= 0) {
+      after(settings.breakNanos(), this::breakpoint);
+    }
+    start(first, () -> runFirst(main));
+    try {
+      while (!stopped) {
+        if (ready.isEmpty()) {
+          jump();
+        }
+        alarms.runDue(nanos);
+        if (!ready.isEmpty()) {
+          step(
+              MonitorWaits.removeAt(ready, ready.size() == 1 ? 0 : (int) dice.below(ready.size())));
+        }
+      }
+    } finally {
+      running = null;
+      ProcessStatics.useNobodys();
+    }
+    return new KernelReport(finished, List.copyOf(doubts), steps, nanos, fingerprint);
+  }
+
+  private void runFirst(SimulatedProcess.EntryPoint main) {
+    try {
+      main.run();
+      finished = true;
+    } catch (Exception | Error failure) {
+      failure.printStackTrace();
+      doubt("The simulated run broke off: " + failure + ".");
+    }
+    SimulatedProcess own = SimulatedThread.caller().process;
+    List.copyOf(processes).stream().filter(one -> !one.equals(own)).forEach(SimulatedProcess::kill);
+    stopped = true;
+    own.kill();
+  }
+
+  private void jump() {
+    if (alarms.nextNanos() >= NEVER_NANOS) {
+      doubt("All simulated threads wait for ever.");
+      stopped = true;
+    } else {
+      nanos = Math.max(nanos, alarms.nextNanos());
+    }
+  }
+
+  private void step(SimulatedThread thread) {
+    if (thread.ended || thread.process.holdsBack(thread)) {
+      return;
+    }
+    nanos += STEP_NANOS;
+    steps++;
+    fingerprint = (fingerprint ^ (nanos * 31 + thread.id())) * 0x9e3779b97f4a7c15L + 1;
+    PrintStream trace = settings.trace();
+    if (trace != null) {
+      trace.println(nanos + " " + thread.process.name() + " " + thread.facade().getName());
+    }
+    stepping = thread;
+    ProcessStatics.use(thread.process.statics);
+    Objects.requireNonNull(thread.resumption).run();
+    stepping = null;
+    if (thread.once > 0) {
+      doubt("A library waits in a class initializer, which cannot be simulated.");
+      stopped = true;
+    }
+    if (thread.delayNanos < 0) {
+      waited(thread);
+    }
+    monitors.afterStep(thread);
+    if (thread.process.hasEnded()) {
+      thread.bury();
+    }
+  }
+
+  private void waited(SimulatedThread thread) {
+    thread.loopRounds = 0;
+    SpinBrake.Braking braking = thread.braking;
+    if (braking != null) {
+      brake.release(thread, braking);
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  void wake(SimulatedThread thread) {
+    if (JdkThreads.currentCarrier() != carrier) {
+      doubt("A real thread has woken the simulated thread " + thread.facade().getName() + ".");
+      stopped = true;
+    } else if (thread.delayNanos > 0) {
+      after(thread.delayNanos, () -> ready.add(thread));
+    } else {
+      ready.add(thread);
+    }
+  }
+
+  void resume(List<SimulatedThread> held) {
+    ready.addAll(held);
+  }
+
+  /** Starts a process, whose first thread runs {@code main}. */
+  public SimulatedProcess start(ProcessSetup setup, SimulatedProcess.EntryPoint main) {
+    SimulatedProcess process = new SimulatedProcess(this, setup, 1_000 + pids++);
+    processes.add(process);
+    process.startMain(main);
+    return process;
+  }
+
+  void ended(SimulatedProcess process) {
+    processes.remove(process);
+  }
+
+  /** Starts a thread that a process has made. */
+  public void start(SimulatedProcess process, Thread facade) {
+    if (facade instanceof ForkJoinWorkerThread) {
+      throw abort(process.name() + " forks tasks in a ForkJoinPool, which cannot be simulated.");
+    }
+    var thread = new SimulatedThread(this, process, facade, ++threads, threadSeeds.any());
+    process.threads.add(thread);
+    thread.virtual.start();
+  }
+
+  /** Returns the virtual time since the start. */
+  public long nanos() {
+    return nanos;
+  }
+
+  public long seed() {
+    return settings.seed();
+  }
+
+  /** Runs an action later, between two steps. It must not wait. */
+  public void after(long delayNanos, Runnable action) {
+    var _ = alarms.add(nanos + delayNanos, action);
+  }
+
+  /**
+   * Ends the timed wait of a thread. It is a little late, as on a real machine. A thread that keeps
+   * polling without sending or storing anything is as late as on a busy machine: such threads would
+   * otherwise make most of all steps.
+   */
+  public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
+    long delay = Math.min(delayNanos, NEVER_NANOS);
+    if (thread.idleTimeouts >= IDLE_TIMEOUTS && delay < idlePollNanos) {
+      delay = Math.max(delay, dice.around(idlePollNanos));
+    }
+    int idleTimeouts = thread.idleTimeouts;
+    thread.idleTimeouts = 0; // stays so if something else ends the wait
+    return alarms.add(
+        nanos + delay + dice.around(LATE_NANOS),
+        () -> {
+          thread.idleTimeouts = idleTimeouts + 1;
+          action.run();
+        });
+  }
+
+  /** Lets time pass for a thread that sleeps where it cannot give up the processor. */
+  public void passTime(long delayNanos) {
+    nanos += Math.max(0, delayNanos);
+  }
+
+  /** Takes the processor from a thread by chance, mostly for one turn and rarely for 4 ms. */
+  public void mayPreempt(SimulatedThread thread) {
+    if (thread.undisturbed == 0 && --pointsToPreemption == 0) {
+      pointsToPreemption = 1 + dice.below(2L * pointsPerPreemption);
+      thread.delay(dice.oneIn(8) ? 1_000L << dice.below(13) : 0);
+    }
+  }
+
+  /** Counts a round of a loop, and brakes a thread that never waits. */
+  public void looped(SimulatedThread thread, String loop) {
+    if (thread.undisturbed == 0 && ++thread.loopRounds > SpinBrake.KNOWN_ROUNDS) {
+      brake.round(thread, loop);
+    }
+  }
+
+  /** Notes that a thread is about to notify a monitor. */
+  public void notifying() {
+    monitors.notified = true;
+  }
+
+  /** Records, in a sentence, that the simulator itself may have changed the outcome. */
+  public void doubt(String sentence) {
+    doubts.add(sentence);
+  }
+
+  /** Ends the trial at once. Never returns; the result is for the caller's {@code throw}. */
+  public Error abort(String sentence) {
+    new IllegalStateException(sentence).printStackTrace();
+    doubt(sentence);
+    stopped = true;
+    return parkForEver();
+  }
+
+  static Error parkForEver() {
+    while (true) {
+      Thread.interrupted();
+      LockSupport.park();
+    }
+  }
+
+  /** Returns how often a thread has got the processor; for a watchdog, so it may be stale. */
+  public long steps() {
+    return steps;
+  }
+
+  /** Returns the thread that has the processor; for a watchdog, so it may be stale. */
+  public @Nullable SimulatedThread stepping() {
+    return stepping;
+  }
+
+  /** Is called at the chosen moment, and does nothing: a debugger can stop here. */
+  public void breakpoint() {}
+}

@@ -1,0 +1,196 @@
+package org.ordeal.simulation.kernel;
+
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thread of a simulated process. The {@code Thread} that its program has made is only a facade,
+ * and never starts; a virtual thread runs its {@code run()}, whenever the {@link Kernel} says so.
+ */
+public final class SimulatedThread implements Executor {
+
+  final Kernel kernel;
+  final SimulatedProcess process;
+  final Thread virtual;
+  private final int id;
+
+  /** Null once it has ended: the JVM keeps a killed thread that waits on a monitor for ever. */
+  private @Nullable Thread facade;
+
+  @Nullable Runnable resumption;
+  boolean ended;
+  boolean listedAsWaiting;
+  boolean listedAsBlocked;
+
+  /**
+   * Time for which it stays away from the processor after its next yield; -1 if it has not asked.
+   */
+  long delayNanos = -1;
+
+  /** Depth of the sections in which it must keep the processor. */
+  int undisturbed;
+
+  /** Depth of the code that runs once in a JVM. */
+  int once;
+
+  private long seedBeforeOnce;
+
+  /** Rounds of loops since it last waited of its own accord. */
+  int loopRounds;
+
+  SpinBrake.@Nullable Braking braking;
+
+  /** Timeouts in a row that ended its wait, with nothing sent or stored in between. */
+  int idleTimeouts;
+
+  SimulatedThread(Kernel kernel, SimulatedProcess process, Thread facade, int id, long seed) {
+    this.kernel = kernel;
+    this.process = process;
+    this.facade = facade;
+    this.id = id;
+    this.virtual =
+        JdkThreads.newVirtual(this, facade.getName(), JdkThreads.NO_INHERITED_LOCALS, this::run);
+    JdkThreads.setSimulated(facade, this);
+    JdkThreads.setSimulated(virtual, this);
+    virtual.setContextClassLoader(facade.getContextClassLoader());
+    JdkThreads.setInheritedLocals(virtual, JdkThreads.inheritedLocals(facade));
+    JdkThreads.setRandomSeed(virtual, seed | 1);
+    JdkThreads.setRandomProbe(virtual, id);
+    JdkThreads.setSecondRandomSeed(virtual, id);
+  }
+
+  /** Returns the caller's state; null for a thread outside the simulation. */
+  public static @Nullable SimulatedThread current() {
+    return JdkThreads.simulated(Thread.currentThread());
+  }
+
+  /** Returns the caller's state, and throws {@link IllegalStateException} outside a simulation. */
+  public static SimulatedThread caller() {
+    SimulatedThread thread = current();
+    if (thread == null) {
+      throw new IllegalStateException("Only a simulated thread may call this.");
+    }
+    return thread;
+  }
+
+  @SuppressWarnings("DoNotCall") // the facade never starts
+  private void run() {
+    Thread own = facade();
+    try {
+      own.run();
+    } catch (Throwable uncaught) {
+      JdkThreads.dispatchUncaught(own, uncaught);
+    }
+    synchronized (own) {
+      process.threads.remove(this);
+      ended = true;
+      kernel.monitors.notified = true;
+      own.notifyAll(); // Thread.join waits for this
+    }
+  }
+
+  /** Takes the JDK's request to let the thread go on. */
+  @Override
+  public void execute(Runnable resume) {
+    if (!ended) {
+      resumption = resume;
+      kernel.wake(this);
+    }
+  }
+
+  /** Drops the stack of a killed thread, so that not even its {@code finally} blocks run. */
+  void bury() {
+    ended = true;
+    facade = null;
+    resumption = null;
+    JdkThreads.setStack(JdkThreads.continuation(virtual), null);
+    JdkThreads.clearReferences(virtual);
+  }
+
+  /** Gives up the processor for some time. Neither an interrupt nor an unpark ends that. */
+  @SuppressWarnings("ThreadPriorityCheck") // the scheduler is ours
+  public void delay(long nanos) {
+    if (undisturbed == 0) {
+      delayNanos = nanos;
+      Thread.yield();
+      delayNanos = -1;
+    }
+  }
+
+  /** Notes that it has sent or stored something, and so is no idle poller. */
+  public void didWork() {
+    idleTimeouts = 0;
+  }
+
+  /** Begins a section in which it is neither preempted nor braked. */
+  public void beginUndisturbed() {
+    undisturbed++;
+  }
+
+  public void endUndisturbed() {
+    undisturbed--;
+  }
+
+  /**
+   * Begins code that runs once in a JVM, such as a class initializer of a library. Only a JVM's
+   * first trial runs it, so it must leave no trace in the trial: it gets random numbers, static
+   * fields, properties and a time of its own.
+   */
+  public void beginOnce() {
+    undisturbed++;
+    if (once++ == 0) {
+      seedBeforeOnce = JdkThreads.randomSeed(virtual);
+      JdkThreads.setRandomSeed(virtual, 1);
+      ProcessStatics.useNobodys();
+    }
+  }
+
+  public void endOnce() {
+    undisturbed--;
+    if (--once == 0) {
+      JdkThreads.setRandomSeed(virtual, seedBeforeOnce);
+      ProcessStatics.use(process.statics);
+    }
+  }
+
+  public boolean runsOnce() {
+    return once > 0;
+  }
+
+  /** Returns the thread that its program knows. */
+  public Thread facade() {
+    return facade == null ? virtual : facade;
+  }
+
+  /** Returns the thread that the JDK's locks know. */
+  public Thread virtual() {
+    return virtual;
+  }
+
+  public SimulatedProcess process() {
+    return process;
+  }
+
+  public Kernel kernel() {
+    return kernel;
+  }
+
+  /** Returns a number that depends only on the seed. */
+  public int id() {
+    return id;
+  }
+
+  public boolean isAlive() {
+    return !ended;
+  }
+
+  @Override
+  public int hashCode() {
+    return id;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+}

@@ -1,0 +1,229 @@
+package org.ordeal.simulation.net;
+
+import static java.nio.channels.SelectionKey.OP_CONNECT;
+import static java.nio.channels.SelectionKey.OP_READ;
+import static java.nio.channels.SelectionKey.OP_WRITE;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.simulation.kernel.SimulatedProcess;
+import org.ordeal.simulation.kernel.SimulatedThread;
+
+/** One end of a TCP connection. What it sends arrives in order, and nothing is lost. */
+final class TcpEnd extends MemorySocket {
+
+  /** Bytes that may be sent and not yet read: Linux's buffers of both ends. */
+  private static final int WINDOW_BYTES = 4 << 20;
+
+  /**
+   * Writes that follow each other within this time arrive together, as on a real host. With a delay
+   * of its own for each write, Apache's replication fails in its handshake for minutes.
+   */
+  private static final long TOGETHER_NANOS = 10_000;
+
+  private final Queue<ByteBuffer> received = new ArrayDeque<>();
+  @Nullable InetSocketAddress remote;
+  boolean connecting;
+  boolean connected;
+  boolean inputShut;
+  boolean outputShut;
+
+  private @Nullable TcpEnd peer;
+  private boolean answered;
+  private boolean peerFinished;
+  private boolean reset;
+  private int unreadByPeer;
+  private long lastSentNanos = Long.MIN_VALUE / 2;
+  private long lastArrivalNanos;
+
+  TcpEnd(SimulatedProcess process) {
+    super(process);
+  }
+
+  void bind(InetSocketAddress wanted) {
+    local = network.assign(wanted);
+  }
+
+  private void send(Runnable arrival) {
+    long now = network.kernel.nanos();
+    if (now - lastSentNanos > TOGETHER_NANOS) {
+      lastArrivalNanos = Math.max(lastArrivalNanos, now + network.travelNanos());
+      lastSentNanos = now;
+    }
+    network.kernel.after(lastArrivalNanos - now, arrival);
+  }
+
+  /** Begins to connect; {@link #finishConnect} follows once {@code OP_CONNECT} is ready. */
+  void connect(InetSocketAddress target) throws UnknownHostException {
+    if (target.isUnresolved()) {
+      throw new UnknownHostException(target.getHostString());
+    }
+    if (local == null) {
+      bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    }
+    remote = target;
+    connecting = true;
+    send(() -> reach(target));
+  }
+
+  private void reach(InetSocketAddress target) {
+    TcpListener listener = network.listener(target);
+    Runnable answer =
+        () -> {
+          answered = true;
+          changed();
+        };
+    if (listener == null || closed) {
+      network.kernel.after(network.travelNanos(), answer);
+      return;
+    }
+    TcpEnd accepted = new TcpEnd(listener.process);
+    accepted.local = listener.local;
+    accepted.remote = local;
+    accepted.connected = true;
+    accepted.peer = this;
+    peer = accepted;
+    accepted.send(answer);
+    listener.offer(accepted);
+  }
+
+  boolean finishConnect() throws ConnectException {
+    if (connecting && answered) {
+      connecting = false;
+      if (peer == null) {
+        throw new ConnectException("Connection refused");
+      }
+      connected = true;
+    }
+    return connected;
+  }
+
+  @Override
+  int readyOperations() {
+    if (!connected) {
+      return connecting && answered ? OP_CONNECT : 0;
+    }
+    boolean readable = !received.isEmpty() || peerFinished || reset || inputShut;
+    return (readable ? OP_READ : 0) | (unreadByPeer < WINDOW_BYTES || reset ? OP_WRITE : 0);
+  }
+
+  int available() {
+    return received.stream().mapToInt(ByteBuffer::remaining).sum();
+  }
+
+  /** Reads without blocking; returns -1 at the end. As in Linux, data comes before a reset. */
+  int read(ByteBuffer into) throws SocketException {
+    if (received.isEmpty() || inputShut) {
+      if (peerFinished || inputShut) {
+        return -1;
+      }
+      if (reset) {
+        throw new SocketException("Connection reset");
+      }
+      return 0;
+    }
+    int total = 0;
+    while (into.hasRemaining() && !received.isEmpty()) {
+      ByteBuffer packet = received.element();
+      int length = Math.min(packet.remaining(), into.remaining());
+      into.put(into.position(), packet, packet.position(), length);
+      into.position(into.position() + length);
+      if (!packet.position(packet.position() + length).hasRemaining()) {
+        received.remove();
+      }
+      total += length;
+    }
+    Objects.requireNonNull(peer).wasRead(total);
+    return total;
+  }
+
+  private void wasRead(int bytes) {
+    boolean wasFull = unreadByPeer >= WINDOW_BYTES;
+    unreadByPeer -= bytes;
+    if (wasFull) {
+      changed();
+    }
+  }
+
+  /** Writes as much as the window allows, without blocking. */
+  int write(ByteBuffer[] buffers, int first, int count) throws IOException {
+    if (reset || outputShut) {
+      throw new SocketException("Broken pipe");
+    }
+    long wanted = 0;
+    for (int i = first; i < first + count; i++) {
+      wanted += buffers[i].remaining();
+    }
+    byte[] packet = new byte[(int) Math.min(wanted, WINDOW_BYTES - unreadByPeer)];
+    for (int i = first, at = 0; at < packet.length; i++) {
+      int length = Math.min(buffers[i].remaining(), packet.length - at);
+      buffers[i].get(packet, at, length);
+      at += length;
+    }
+    if (packet.length > 0) {
+      SimulatedThread.caller().didWork();
+      unreadByPeer += packet.length;
+      TcpEnd other = Objects.requireNonNull(peer);
+      send(() -> other.receive(packet));
+    }
+    return packet.length;
+  }
+
+  private void receive(byte[] packet) {
+    if (closed) {
+      sendReset();
+    } else {
+      received.add(ByteBuffer.wrap(packet));
+      changed();
+    }
+  }
+
+  void shutdownOutput() {
+    TcpEnd other = peer;
+    if (other != null && !outputShut) {
+      send(
+          () -> {
+            other.peerFinished = true;
+            other.changed();
+          });
+    }
+    outputShut = true;
+  }
+
+  private void sendReset() {
+    TcpEnd other = peer;
+    if (other != null) {
+      send(
+          () -> {
+            other.reset = true;
+            other.changed();
+          });
+    }
+  }
+
+  /** Closes with a reset. */
+  void abort() {
+    options.put(StandardSocketOptions.SO_LINGER, 0);
+    close();
+  }
+
+  @Override
+  void release() {
+    if (!received.isEmpty() || option(StandardSocketOptions.SO_LINGER) == 0) {
+      sendReset();
+    } else {
+      shutdownOutput();
+    }
+    received.clear();
+  }
+}
