@@ -41,7 +41,7 @@ final class PassNames {
     secret.put("topic", "T_" + own);
     secret.put("group", "G_" + own);
     secret.put("client", "C_" + own);
-    secret.put("uniq", "%06X%04d%018d".formatted(pass.hashCode() & 0xFFFFFF, number, 0));
+    secret.put("uniq", "%s%04d%018d".formatted(hex(pass), number, 0));
     secret.put("born", Long.toString(System.currentTimeMillis() - AGE_MILLIS));
     values.putAll(secret);
     values.put("retry", "%RETRY%" + secret.get("group"));
@@ -51,6 +51,10 @@ final class PassNames {
     values.put("address", target.announced());
     values.put("nameserver", target.nameServerText());
     values.put("dialled", target.brokerText());
+  }
+
+  private static String hex(String pass) {
+    return "%06X".formatted(pass.hashCode() & 0xFFFFFF);
   }
 
   /** Keeps an answer for later steps. The answer to a pop also has a {@code receipt}. */

@@ -52,9 +52,13 @@ public final class MutantProvider implements SystemProvider {
         "mutant:" + argument, digest, original, classes(subject, digest.substring(0, 16)));
   }
 
+  private static Path builds() {
+    return ReferenceProvider.home().resolve("reference-broker/target/mutants");
+  }
+
   /** Returns the classes of this very build of a mutant; another process may make them as well. */
   private static Path classes(Subject subject, String digest) {
-    Path builds = ReferenceProvider.home().resolve("reference-broker/target/mutants");
+    Path builds = builds();
     try {
       return FileTree.cached(
           builds.resolve(subject.id() + "-" + digest),

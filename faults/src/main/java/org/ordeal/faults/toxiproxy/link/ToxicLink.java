@@ -178,11 +178,14 @@ public final class ToxicLink implements ChunkSink {
     if (abandoned || !source.isActive()) {
       return;
     }
-    boolean full = heldBytes >= MAX_HELD_BYTES || stages.stream().anyMatch(ToxicStage::full);
-    boolean room = destination.isWritable() && !full;
+    boolean room = destination.isWritable() && heldBytes < MAX_HELD_BYTES && !anyStageFull();
     if (source.config().isAutoRead() != room) {
       source.config().setAutoRead(room);
     }
+  }
+
+  private boolean anyStageFull() {
+    return stages.stream().anyMatch(ToxicStage::full);
   }
 
   Future<?> schedule(long delay, TimeUnit unit, Runnable task) {
