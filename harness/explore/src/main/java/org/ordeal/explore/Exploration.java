@@ -264,7 +264,7 @@ public final class Exploration {
             ledger,
             spec.configuration(),
             spec.require());
-    Path log = directory.resolve("nodes/helper.log");
+    Path log = fixture.helperLog();
     try (HelperJvm helper =
         new HelperJvm(setup, program.jvmFlags(), fixture.scratch().resolve("helper"), log)) {
       int lanes = setup.lanes().orElse(0);

@@ -21,6 +21,7 @@ import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.process.ProcessRuntime;
+import org.ordeal.cluster.runtime.ServerDirectory;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Ledger.LedgerEntry;
@@ -42,6 +43,7 @@ import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.store.FileTree;
+import org.ordeal.model.store.PrivateDirectory;
 
 /**
  * The cluster, the fault disks and the scratch directory of one exploration. For use by one thread
@@ -66,19 +68,20 @@ final class ExplorationFixture implements RecordedLoad.RecordedDisk, AutoCloseab
   private final SystemUnderTest system;
   private final ClusterSpec spec;
   private final MetadataMode metadata;
+  private final PrivateDirectory files;
   private final Path directory;
   private final Path scratch;
   private @Nullable DiskDaemon daemon;
   private @Nullable RunningCluster cluster;
   private int recoveries;
 
-  ExplorationFixture(
-      SystemUnderTest system, ClusterSpec spec, MetadataMode metadata, Path directory)
+  ExplorationFixture(SystemUnderTest system, ClusterSpec spec, MetadataMode metadata, Path results)
       throws IOException {
     this.system = system;
     this.spec = spec;
     this.metadata = metadata;
-    this.directory = directory;
+    this.files = ServerDirectory.open(results, spec.brokerProperties());
+    this.directory = files.path();
     boolean roomy = Files.isWritable(MEMORY) && MEMORY.toFile().getUsableSpace() > MIN_MEMORY_BYTES;
     if (roomy) {
       sweep();
@@ -105,6 +108,11 @@ final class ExplorationFixture implements RecordedLoad.RecordedDisk, AutoCloseab
   /** Returns a directory for files that nobody needs afterwards; in memory if there is room. */
   Path scratch() {
     return scratch;
+  }
+
+  /** Returns the file for the output of the helper JVM, which may quote the broker's settings. */
+  Path helperLog() {
+    return directory.resolve("nodes/helper.log");
   }
 
   /**
@@ -252,5 +260,8 @@ final class ExplorationFixture implements RecordedLoad.RecordedDisk, AutoCloseab
     Files.deleteIfExists(
         directory.resolve("nodes").resolve(NodeKind.BROKER.node(0)).resolve("store"));
     FileTree.delete(scratch);
+    try (files) {
+      files.publishAll();
+    }
   }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.runtime.ServerDirectory;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.Target;
 import org.ordeal.conformance.Targets;
@@ -24,6 +25,7 @@ import org.ordeal.history.text.Plurals;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.PrivateDirectory;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
 
@@ -156,17 +158,18 @@ public record ConformanceSession(
       return action.with(running.get());
     }
     Consumer<String> log = testbed::log;
+    PrivateDirectory files = ServerDirectory.open(directory, properties);
     try (RunningCluster cluster =
         Targets.launch(
-            testbed.instrumented(Systems.resolve(system, log)), properties, directory, log)) {
+            testbed.instrumented(Systems.resolve(system, log)), properties, files.path(), log)) {
       return action.with(Targets.of(cluster));
     } catch (ClusterException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()), e);
     } finally {
-      try {
-        Secrets.of(properties).erase(directory);
+      try (files) {
+        files.publishAll();
       } catch (IOException left) {
-        log.accept("Do not publish this directory: %s.".formatted(left.getMessage()));
+        log.accept("The files of the nodes were not kept: %s.".formatted(left.getMessage()));
       }
     }
   }

@@ -110,6 +110,23 @@ public final class PrivateDirectory implements Closeable {
     }
   }
 
+  /** Publishes every file and folder, as {@link #publish} does. */
+  public void publishAll() throws IOException {
+    if (lock == null) {
+      return;
+    }
+    Files.createDirectories(published);
+    List<String> names;
+    try (Stream<Path> entries = Files.list(path)) {
+      names = entries.map(entry -> String.valueOf(entry.getFileName())).toList();
+    }
+    for (String name : names) {
+      if (!name.equals(LOCK)) {
+        publish(name);
+      }
+    }
+  }
+
   /** Deletes all that was not published. */
   @Override
   public void close() throws IOException {

@@ -40,6 +40,23 @@ class PrivateDirectoryTest {
   }
 
   @Test
+  void shouldPublishFoldersOfAnyNameAndNotItsLock() throws IOException {
+    Path result = run.resolve("not-made-yet");
+    try (PrivateDirectory own = PrivateDirectory.open(result, SECRETS, root)) {
+      Path area = Files.createDirectories(own.path().resolve("restarts-1/nodes"));
+      Files.writeString(area.resolve("broker.conf"), "sslPassword=Canary7");
+      Files.writeString(own.path().resolve("helper.log"), "Canary7");
+
+      own.publishAll();
+    }
+
+    assertThat(FileTree.files(result))
+        .containsExactlyInAnyOrder(
+            result.resolve("helper.log"), result.resolve("restarts-1/nodes/broker.conf"))
+        .allSatisfy(file -> assertThat(file).content().endsWith("*******"));
+  }
+
+  @Test
   void shouldDeleteWhatAKilledCommandHasLeftAndNothingThatIsInUse() throws IOException {
     Path killed = Files.createDirectory(root.resolve("0-1"));
     Files.createFile(killed.resolve(".lock"));

@@ -3,10 +3,9 @@ package org.ordeal.runner.run;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.ordeal.cluster.runtime.ClusterSecurity;
-import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.runtime.ServerDirectory;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
-import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.PrivateDirectory;
 import org.ordeal.model.store.RunDirectory;
@@ -23,11 +22,8 @@ final class NodeDirectories implements AutoCloseable {
   NodeDirectories(RunPlan plan, RunDirectory run, Progress progress) {
     this.plan = plan;
     this.progress = progress;
-    Path root = Machine.cache("private");
+    directory = ServerDirectory.open(run.path(), plan.request().cluster().properties());
     try {
-      directory =
-          PrivateDirectory.open(
-              run.path(), Secrets.of(plan.request().cluster().properties()), root);
       // A killed run is judged from the files of its clients, which get no properties.
       for (PlannedNode client : plan.spec().members(NodeKind.CLIENT)) {
         directory.share("nodes/" + client.name());
@@ -35,8 +31,7 @@ final class NodeDirectories implements AutoCloseable {
       directory.share("durable");
     } catch (IOException unwritable) {
       throw new EnvironmentException(
-          "Servers with a secret property run in %s, which cannot be written: %s. Set XDG_CACHE_HOME to another folder."
-              .formatted(root, unwritable),
+          "The folders of the nodes cannot be made in %s: %s.".formatted(run.path(), unwritable),
           unwritable);
     }
   }
