@@ -43,7 +43,7 @@ class BlamedPartTest {
   }
 
   /** Returns two queues; only the second has the defect. */
-  private HistorySource history(@Nullable Defect defect) {
+  HistorySource history(@Nullable Defect defect) {
     for (long offset = 0; offset < MESSAGES; offset++) {
       for (String key : List.of("q0", "q1")) {
         Defect now = offset == SPOILED && key.equals("q1") ? defect : null;

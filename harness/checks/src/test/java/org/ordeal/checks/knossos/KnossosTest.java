@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -151,6 +152,14 @@ class KnossosTest {
     add(1, OperationType.INVOKE, "max-offset", null);
     add(1, OperationType.OK, "max-offset", end);
     assertThat(verdict("log")).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldRefuteThePartThatOrdealsEngineBlames(BlamedPartTest.Defect defect) throws IOException {
+    HistorySource part = BlamedPart.of(new BlamedPartTest().history(defect), BUDGET);
+
+    assertThat(knossos().check(part, "log", null, BUDGET).verdict()).isEqualTo(Verdict.FAIL);
   }
 
   @Test
