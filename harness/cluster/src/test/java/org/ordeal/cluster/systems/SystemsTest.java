@@ -219,6 +219,17 @@ class SystemsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"4.4.0, true", "5.0.0, true", "5.1.0, false"})
+  void shouldWriteLogbackFilesForTheReleasesThatReadThem(String version, boolean written)
+      throws IOException {
+    ClusterSpec spec = spec(Topology.SINGLE, Map.of());
+    Map<String, String> files =
+        release(version).program(spec, spec.members().getLast(), new Here(directory)).files();
+
+    assertThat(files.containsKey("conf/logback_namesrv.xml")).isEqualTo(written);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "4.4.0, DLEDGER, true",
     "4.5.0, DLEDGER, false",
