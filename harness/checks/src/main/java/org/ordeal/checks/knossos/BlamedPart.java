@@ -31,13 +31,13 @@ import org.ordeal.history.format.HistorySource;
 public final class BlamedPart {
 
   /** An operation that succeeded, and the offsets that it is about; {@code to} is exclusive. */
-  private record Exchange(Operation invocation, Operation completion, long from, long to) {}
+  private record OffsetOperation(Operation invocation, Operation completion, long from, long to) {}
 
   private final String name;
-  private final List<Exchange> queue;
+  private final List<OffsetOperation> queue;
   private final CheckBudget budget;
 
-  private BlamedPart(String name, List<Exchange> queue, CheckBudget budget) {
+  private BlamedPart(String name, List<OffsetOperation> queue, CheckBudget budget) {
     this.name = name;
     this.queue = queue;
     this.budget = budget;
@@ -50,7 +50,7 @@ public final class BlamedPart {
    * @param budget for each check by Ordeal's engine
    */
   public static HistorySource of(HistorySource reduced, CheckBudget budget) throws IOException {
-    for (List<Exchange> queue : queues(reduced)) {
+    for (List<OffsetOperation> queue : queues(reduced)) {
       BlamedPart search = new BlamedPart(reduced.name(), queue, budget);
       if (search.fails(0, Long.MAX_VALUE)) {
         return search.shortest();
@@ -59,8 +59,8 @@ public final class BlamedPart {
     return reduced;
   }
 
-  private static Iterable<List<Exchange>> queues(HistorySource history) throws IOException {
-    Map<String, List<Exchange>> queues = new LinkedHashMap<>();
+  private static Iterable<List<OffsetOperation>> queues(HistorySource history) throws IOException {
+    Map<String, List<OffsetOperation>> queues = new LinkedHashMap<>();
     Map<Integer, Operation> pending = new HashMap<>();
     try (OperationStream lines = history.open()) {
       while (lines.hasNext()) {
@@ -75,7 +75,7 @@ public final class BlamedPart {
         long to = line.value() instanceof List ? from + 1 : from;
         queues
             .computeIfAbsent(String.valueOf(invocation.key()), key -> new ArrayList<>())
-            .add(new Exchange(invocation, line, from, to));
+            .add(new OffsetOperation(invocation, line, from, to));
       }
     }
     return queues.values();
@@ -122,7 +122,7 @@ public final class BlamedPart {
 
   private HistorySource range(long base, long top) {
     List<Operation> lines = new ArrayList<>();
-    for (Exchange one : queue) {
+    for (OffsetOperation one : queue) {
       // A negative offset is a violation of its own, and belongs to the first range.
       if ((base == 0 || one.from >= base) && one.to <= top) {
         boolean namesOffset = one.invocation.f().equals("read");

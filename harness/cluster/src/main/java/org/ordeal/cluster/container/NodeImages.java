@@ -33,9 +33,9 @@ final class NodeImages {
   private final DockerClient engine;
   private final Images images;
   private final Consumer<String> progress;
-  private final Map<Content, String> loaded = new HashMap<>();
+  private final Map<ImageContent, String> loaded = new HashMap<>();
 
-  private record Content(List<Path> classPath, @Nullable Path jdk) {}
+  private record ImageContent(List<Path> classPath, @Nullable Path jdk) {}
 
   NodeImages(DockerClient engine, Images images, Consumer<String> progress) {
     this.engine = engine;
@@ -58,7 +58,7 @@ final class NodeImages {
     String repository = String.join("-", software.toLowerCase(Locale.ROOT).split("[^a-z0-9]+"));
     String name = "ordeal/" + repository + ":run";
     return loaded.computeIfAbsent(
-        new Content(classPath, jdk),
+        new ImageContent(classPath, jdk),
         _ ->
             load(
                 jdk == null
