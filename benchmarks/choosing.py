@@ -37,6 +37,20 @@ RUNS = {
     "high": f"{EXPOSURE} --rate {RATES['high']} --time 10s",
     "speed": "durability --clients 1 --faults none --warm-up 5m --time 5s",
 }
+# One broker with ASYNC_FLUSH: the kernel's write-back age in seconds, and the broker's properties.
+# These runs are simulated. Under a real fault disk, the kernel of this machine would keep the
+# pages of a memory map for its own age first.
+TUNINGS = [
+    (30, []),
+    (2, []),
+    (30, ["flushIntervalCommitLog=50"]),
+    (30, ["flushCommitLogThoroughInterval=1000"]),
+    (30, ["flushCommitLogLeastPages=0"]),
+    (30, ["flushCommitLogLeastPages=0", "flushIntervalCommitLog=50"]),
+    (30, ["flushIntervalCommitLog=20000"]),
+    (2, ["flushIntervalCommitLog=20000"]),
+]
+TUNING_MILLIS = 60_000
 REQUESTS = ["send", "transaction-commit", "send-back", "offset-commit", "create-topic"]
 BUCKET_NANOS = [0, 10e6, 100e6, 1e9, 5e9]
 WORDS = {
@@ -45,6 +59,7 @@ WORDS = {
     "replica-disk": ("replica's disk", "副本磁盘"),
     "nothing": ("nothing", "不等待"),
     "unmeasured": ("not measured", "未测量"),
+    "defaults": ("defaults", "默认值"),
     "unsteady": ("no steady state", "未达到稳态"),
 }
 
@@ -66,12 +81,36 @@ def measure(launcher, store, only):
             options = CONFIGURATIONS[name]
             if release == OLD:
                 options = options.replace("--hardened", "")  # Its SYNC_MASTER always waits.
-            words = f"run {run} {options} --system {release} --nameservers 1 --seed 1".split()
-            print("ordeal", *words, flush=True)
-            code = subprocess.call([launcher, *words, "--store", place.resolve()], cwd=ROOT)
-            if code not in (0, 1, 2):
-                raise SystemExit(f"The run in {place} ended without a verdict, with the exit code {code}.")
-            (place / "finished").touch()
+            execute(launcher, place, f"{run} {options} --system {release}")
+    for number, (age, properties) in enumerate(TUNINGS):
+        for kind, rate in RATES.items():
+            place = store / f"tuning-{number}-{kind}"
+            if not (place / "finished").exists() and fnmatch.fnmatch(place.name, only):
+                options = "".join(f" --property {one}" for one in properties)
+                execute(launcher, place, f"durability --runtime simulation --system {NEW} --topology single "
+                        f"--flush async --clients 1 --rate {rate}{options}", "--spec", tuning_spec(store, age))
+
+
+def tuning_spec(store, age):
+    """Writes a run that ends with a power loss: only this fault sets the write-back age of the disks."""
+    attributes = {"data_age_ms": age * 1000, "last_sync_ms": 0, "setup": "durable"}
+    fault = {"atMillis": TUNING_MILLIS, "durationMillis": 1000, "fault": "power-loss", "target": "all",
+             "attributes": attributes}
+    schedule = {"seed": 1, "durationMillis": TUNING_MILLIS + 2000, "faults": [fault]}
+    spec = json.loads((ROOT / "benchmarks/small-messages.json").read_text()) | {"faults": {"schedule": schedule}}
+    store.mkdir(parents=True, exist_ok=True)
+    file = store.resolve() / f"age-{age}.json"
+    file.write_text(json.dumps(spec))
+    return file
+
+
+def execute(launcher, place, run, *more):
+    words = [*f"run {run} --nameservers 1 --seed 1".split(), *more]
+    print("ordeal", *words, flush=True)
+    code = subprocess.call([launcher, *words, "--store", place.resolve()], cwd=ROOT)
+    if code not in (0, 1, 2):
+        raise SystemExit(f"The run in {place} ended without a verdict, with the exit code {code}.")
+    (place / "finished").touch()
 
 
 def acknowledgements(store, words):
@@ -105,6 +144,19 @@ def exposure(store, words):
             yield [*row, rate, *(f"{count:,}" if count else "" for count in [*counts, first["never"]]), *longest]
 
 
+def tuning(store, words):
+    def times(number, kind):
+        results = read(store, "tuning", number, kind)
+        if not results or not results["exposure"]["times"]:
+            return [words["unmeasured"]] * 2
+        nanos = HdrHistogram.decode(results["exposure"]["times"][0]["encoded"])
+        return [f"{nanos.get_value_at_percentile(percentile) / 1e9:.2f} s" for percentile in (50, 100)]
+
+    for number, (age, properties) in enumerate(TUNINGS):
+        named = ", ".join(f"`{one}`" for one in properties) or words["defaults"]
+        yield [f"{age} s", named, *(cell for kind in RATES for cell in times(number, kind))]
+
+
 def costs(store, words):
     runs = {name: read(store, "speed", name, NEW, "run.json") for name in CONFIGURATIONS if name != "B"}
     rates = {name: run["setup"].get("carriedPerSecond") for name, run in runs.items() if run}
@@ -121,7 +173,7 @@ def write(store):
     for language, page in enumerate(pages):
         words = {key: both[language] for key, both in WORDS.items()}
         text = page.read_text("utf-8")
-        for table, kind in ((acknowledgements, "acks"), (exposure, "low"), (costs, "speed")):
+        for table, kind in ((acknowledgements, "acks"), (exposure, "low"), (tuning, "tuning"), (costs, "speed")):
             if not any(store.glob(f"{kind}-*/finished")):
                 continue  # The page keeps the table of an earlier measurement.
             rows = "".join(f"| {' | '.join(map(str, row))} |\n" for row in table(store, words))
