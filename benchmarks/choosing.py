@@ -95,7 +95,7 @@ def tuning_spec(store, age):
     """Writes a run that ends with a power loss: only this fault sets the write-back age of the disks."""
     attributes = {"data_age_ms": age * 1000, "last_sync_ms": 0, "setup": "durable"}
     fault = {"atMillis": TUNING_MILLIS, "durationMillis": 1000, "fault": "power-loss", "target": "all",
-             "attributes": attributes}
+             "nodes": [], "attributes": attributes}
     schedule = {"seed": 1, "durationMillis": TUNING_MILLIS + 2000, "faults": [fault]}
     spec = json.loads((ROOT / "benchmarks/small-messages.json").read_text()) | {"faults": {"schedule": schedule}}
     store.mkdir(parents=True, exist_ok=True)

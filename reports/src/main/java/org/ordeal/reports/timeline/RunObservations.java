@@ -47,6 +47,9 @@ public final class RunObservations {
 
   private boolean loaded;
 
+  /** False during the start and the warm-up, whose load is not in the history. */
+  private boolean loadBegan;
+
   /** The use of processors in the time until {@code nanos}. */
   private record CpuSample(long nanos, long millis, double processors, boolean loaded) {
     long fromNanos() {
@@ -67,6 +70,7 @@ public final class RunObservations {
   /** Adds an operation of a client. */
   void add(Operation operation) {
     String f = operation.f();
+    loadBegan |= LogOperations.writes(f);
     // Reading a whole replica is load, too.
     loaded |=
         LogOperations.writes(f)
@@ -87,6 +91,9 @@ public final class RunObservations {
 
   /** Adds the sample that was taken at a time. */
   void add(long nanos, ProcessorsUsed used) {
+    if (!loadBegan) {
+      return;
+    }
     used.processes().keySet().stream()
         .filter(RunObservations::isServer)
         .forEach(name -> servers.computeIfAbsent(name, _ -> new ArrayList<>()));

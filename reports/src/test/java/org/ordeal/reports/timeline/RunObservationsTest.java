@@ -35,9 +35,18 @@ final class RunObservationsTest {
 
   @Test
   void shouldNameANameServerThatSpinsFromTheStart() {
+    samples(1, "ns1", 2_000, "send");
     samples(4, "ns1", 2_000, "poll");
 
     assertThat(seen.sentences()).singleElement().asString().contains("ns1", "before any fault");
+  }
+
+  @Test
+  void shouldBeQuietAboutAWarmUp() {
+    samples(20, "n0", 1_600, "poll");
+    samples(5, "n0", 1_600, "send");
+
+    assertThat(seen.sentences()).isEmpty();
   }
 
   @Test

@@ -256,7 +256,7 @@ public final class TestCommand extends Subcommand {
           if (json) {
             console.result(Documents.text(report));
           }
-          var settings = Map.of(tested.topology.label(), TestReport.settings(cluster));
+          var settings = TestReport.settings(List.of(cluster));
           return output.print(report.summary(store.path()).withSettings(settings));
         });
   }

@@ -41,9 +41,25 @@ record ComparisonAdvice(
   private static final double SPEED_NOISE = 0.15;
 
   String sentence() {
+    return choice() + violations() + ".";
+  }
+
+  /** Explains a failed verdict: the safer variant may still violate its stronger guarantee. */
+  private String violations() {
+    List<VariantFigures> failed =
+        variants.stream().filter(one -> !one.violated().isEmpty()).toList();
+    return failed.isEmpty()
+        ? ""
+        : "; %s violated a guarantee (%s)"
+            .formatted(
+                failed.stream().map(VariantFigures::name).collect(joining(" and ")),
+                titles(events(event -> !all(one -> !one.violated().contains(event)))));
+  }
+
+  private String choice() {
     List<TestEvent> judged = events(event -> all(one -> one.losses(event).trials() > 0));
     if (judged.isEmpty()) {
-      return "No advice: no event has a result for every variant.";
+      return "No advice: no event has a result for every variant";
     }
     List<VariantFigures> unbeaten =
         variants.stream()
@@ -53,7 +69,7 @@ record ComparisonAdvice(
     for (VariantFigures best : unbeaten) {
       for (VariantFigures other : variants) {
         if (beats(best, other)) {
-          return "Use %s: %s%s; %s."
+          return "Use %s: %s%s; %s"
               .formatted(
                   best.name(),
                   advantage(best, other).orElseThrow(),
@@ -65,7 +81,7 @@ record ComparisonAdvice(
     for (VariantFigures one : variants) {
       for (VariantFigures other : variants) {
         if (advantage(one, other).isPresent() && advantage(other, one).isPresent()) {
-          return "No variant is safer throughout: with %s, %s; with %s, %s."
+          return "No variant is safer throughout: with %s, %s; with %s, %s"
               .formatted(
                   one.name(),
                   advantage(one, other).get(),
@@ -124,21 +140,21 @@ record ComparisonAdvice(
   private String withoutDifference(List<TestEvent> judged) {
     List<TestEvent> lossy = events(event -> all(one -> one.losses(event).lossy() > 0));
     if (ofFlushMode && all(one -> one.exposed() > 0)) {
-      return "SYNC_FLUSH changes nothing here: in both modes, brokers say OK before a disk has the message%s."
+      return "SYNC_FLUSH changes nothing here: in both modes, brokers say OK before a disk has the message%s"
           .formatted(
               lossy.isEmpty() ? "" : ", and both lost messages (%s)".formatted(titles(lossy)));
     }
     List<TestEvent> uneven =
         events(event -> !lossy.contains(event) && !all(one -> one.losses(event).lossy() == 0));
     if (!uneven.isEmpty()) {
-      return "No advice: only some variants lost messages (%s), but in too few trials to rule out chance."
+      return "No advice: only some variants lost messages (%s), but in too few trials to rule out chance"
           .formatted(titles(uneven));
     }
     if (judged.size() < events.size()) {
-      return "No advice: some events have no result (%s), and the others show no difference."
+      return "No advice: some events have no result (%s), and the others show no difference"
           .formatted(titles(events(event -> !judged.contains(event))));
     }
-    return "These trials show no difference in safety: %s%s."
+    return "These trials show no difference in safety: %s%s"
         .formatted(
             lossy.isEmpty()
                 ? "no variant lost a message"

@@ -1,9 +1,10 @@
 package org.ordeal.suite.events;
 
+import static java.util.stream.Collectors.joining;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -169,14 +170,13 @@ public final class ComparisonResults {
   /** Returns the answer for people. Its verdict is that of the worst variant. */
   public Summary summary(TestedCluster subject) {
     List<SummaryRow> rows = new ArrayList<>();
-    Map<String, List<String>> settings = new LinkedHashMap<>();
     for (ClusterVariant variant : variants) {
       events.forEach(event -> rows.add(row(variant.name(), event)));
       rows.add(speedRow(variant.name()));
-      settings.put(variant.name(), TestReport.settings(variant.cluster()));
     }
     List<String> untested = new ArrayList<>(gaps);
-    untested.add("other events than these %d".formatted(events.size()));
+    untested.add(
+        events.stream().map(TestEvent::name).collect(joining(", ", "faults other than ", "")));
     List<SummarySection> sections =
         List.of(
             new SummarySection(
@@ -201,7 +201,7 @@ public final class ComparisonResults {
             rows,
             runs,
             sections)
-        .withSettings(settings);
+        .withSettings(TestReport.settings(variants.stream().map(ClusterVariant::cluster).toList()));
   }
 
   /** The real trial gives the row its verdict, unless a simulated one has done more harm. */

@@ -3,8 +3,10 @@ package org.ordeal.suite.events;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -224,12 +226,24 @@ public record TestReport(
             new SummarySection("Advice", SectionStyle.ADVICE, advice())));
   }
 
-  /** Returns the user's settings that decide durability, each as {@code key=value}. */
-  public static List<String> settings(RunSpec cluster) {
-    Map<String, String> settings = new TreeMap<>(cluster.cluster().settings());
-    settings.keySet().retainAll(Configuration.DURABILITY_KEYS);
-    settings.put("flushDiskType", cluster.cluster().flush().property());
-    return settings.entrySet().stream().map(String::valueOf).toList();
+  /**
+   * Returns the settings that decide durability, as {@link Summary#withSettings} takes them. A key
+   * in which the variants of a cluster differ has all their values.
+   */
+  public static Map<String, List<String>> settings(List<RunSpec> variants) {
+    Map<String, Set<String>> values = new TreeMap<>();
+    for (RunSpec variant : variants) {
+      Map<String, String> own = new TreeMap<>(variant.cluster().settings());
+      own.keySet().retainAll(Configuration.DURABILITY_KEYS);
+      own.put("flushDiskType", variant.cluster().flush().property());
+      own.forEach(
+          (key, value) -> values.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(value));
+    }
+    return Map.of(
+        variants.getFirst().cluster().topology().label(),
+        values.entrySet().stream()
+            .map(one -> one.getKey() + "=" + String.join(" or ", one.getValue()))
+            .toList());
   }
 
   /** Returns the row of an event. Its verdict is that of the settings as they are. */

@@ -1,11 +1,15 @@
 package org.ordeal.suite.events;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.reports.timeline.TimeChart;
 
 /**
@@ -13,6 +17,7 @@ import org.ordeal.reports.timeline.TimeChart;
  *
  * @param real by event; an event without a result is absent
  * @param simulated the same of the simulated trials
+ * @param violated the events in which a trial violated a guarantee, by a loss or otherwise
  * @param exposure from the acknowledgement of a message until one disk had it, in real runs
  * @param speed null where no real run has measured it
  */
@@ -20,6 +25,7 @@ record VariantFigures(
     String name,
     Map<TestEvent, EventLosses> real,
     Map<TestEvent, EventLosses> simulated,
+    Set<TestEvent> violated,
     TimeChart exposure,
     @Nullable ClusterSpeed speed) {
 
@@ -50,7 +56,13 @@ record VariantFigures(
                 EventLosses::plus);
       }
     }
-    return new VariantFigures(name, real, simulated, exposure(trials), speed);
+    Set<TestEvent> violated =
+        trials.stream()
+            .map(EventTrial::result)
+            .filter(result -> result.outcome().verdict == Verdict.FAIL)
+            .map(EventResult::event)
+            .collect(toUnmodifiableSet());
+    return new VariantFigures(name, real, simulated, violated, exposure(trials), speed);
   }
 
   /** Ordeal slows the syncs before a power loss, so such rounds count only if there is no other. */

@@ -6,6 +6,7 @@ import static org.ordeal.suite.events.TestEvent.POWER_ALL;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.ordeal.reports.Warmth;
@@ -103,13 +104,19 @@ class ComparisonAdviceTest {
 
   private static VariantFigures variant(
       String name, EventLosses kill, EventLosses power, TimeChart exposure) {
-    return new VariantFigures(name, Map.of(), Map.of(KILL, kill, POWER_ALL, power), exposure, null);
+    return new VariantFigures(
+        name, Map.of(), Map.of(KILL, kill, POWER_ALL, power), Set.of(), exposure, null);
   }
 
   private static VariantFigures at(VariantFigures variant, long perSecond, long medianMillis) {
     var speed = new ClusterSpeed(Warmth.STEADY, perSecond, exposed(1_000, medianMillis));
     return new VariantFigures(
-        variant.name(), variant.real(), variant.simulated(), variant.exposure(), speed);
+        variant.name(),
+        variant.real(),
+        variant.simulated(),
+        variant.violated(),
+        variant.exposure(),
+        speed);
   }
 
   /** Returns 1,000 samples, of which some have the given time and the others 0. */

@@ -48,6 +48,7 @@ class ComparisonResultsTest {
             .summary(SUBJECT);
 
     assertThat(summary.verdict()).isEqualTo(FAIL);
+    assertThat(summary.headline()).endsWith("; b violated a guarantee (all lose power).");
     assertThat(summary.worstFirst().getFirst().scope()).isEqualTo("b");
     assertThat(summary.worstFirst().getFirst().text()).startsWith("simulated: ");
   }
