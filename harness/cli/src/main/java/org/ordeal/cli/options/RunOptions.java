@@ -17,6 +17,7 @@ import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
@@ -160,7 +161,13 @@ public final class RunOptions {
     }
     Set<GuaranteeKind> mustTest = new TreeSet<>(run.mustTest());
     allowUntested.forEach(
-        name -> mustTest.remove(UsageException.parse("guarantee", GuaranteeKind.class, name)));
+        name ->
+            mustTest.remove(
+                UsageException.named(
+                    "guarantee",
+                    Labeled.spelling(name),
+                    List.of(GuaranteeKind.values()),
+                    GuaranteeKind::label)));
     return run.withMustTest(mustTest);
   }
 

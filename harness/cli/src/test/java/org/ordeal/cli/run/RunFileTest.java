@@ -101,6 +101,14 @@ class RunFileTest {
   }
 
   @Test
+  void shouldNameTheGuaranteesAsOptionsSpellThem() {
+    assertThat(CommandRun.of("run", "--allow-untested=failover-time", "--dry-run"))
+        .matches(run -> run.code() == 64 && run.output().contains("fail-over"));
+    assertThat(CommandRun.of("run", "--allow-untested=SYNCED,fail-over", "--dry-run").code())
+        .isZero();
+  }
+
+  @Test
   void shouldReadPreconditionsInBothFormsOfASchedule() throws IOException {
     String step = "'durationMillis': 900, 'preconditions': ['leader-ahead']";
     for (String schedule :
