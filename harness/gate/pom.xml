@@ -19,5 +19,10 @@
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-model</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-statistics-distribution</artifactId>
+      <version>1.2</version>
+    </dependency>
   </dependencies>
 </project>

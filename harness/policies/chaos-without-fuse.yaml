@@ -9,7 +9,7 @@ defaults:
   rate: 50
   faults: [partition, kill]
   knossos: true
-  tolerate: [unmeasured]
+  allow-untested: synced
 
 guarantees:
   - {name: sync, flush: sync}

@@ -12,7 +12,7 @@
 
   <artifactId>ordeal-suite</artifactId>
   <name>Ordeal: suite</name>
-  <description>Series of runs: test, matrix, and the gate.</description>
+  <description>Plans of trials, their executor and their ledger: test, matrix and gate.</description>
 
   <dependencies>
     <dependency>
@@ -34,11 +34,6 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-statistics-distribution</artifactId>
-      <version>1.2</version>
     </dependency>
     <dependency>
       <groupId>org.ordeal</groupId>

@@ -103,10 +103,7 @@ class BadInputTest {
         .as(err.toString())
         .isZero();
     assertThat(out.toString()).contains("--system rocketmq:4.9.4");
-    assertThat(store.resolve("policy"))
-        .content()
-        .contains("registerNameServerPeriod")
-        .doesNotContain("registration after");
+    assertThat(store.resolve("policy")).content().contains("like: [");
 
     Files.writeString(file, service.formatted("shop/rocketmq:stable"));
     assertThat(ordeal("test", file.toString(), "--dry-run")).isEqualTo(64);

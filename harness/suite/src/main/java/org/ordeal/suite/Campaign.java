@@ -7,14 +7,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
@@ -28,10 +29,9 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.suite.Job.OnCluster;
 
 /**
- * The one loop over runs. A caller makes specifications and sums up their results. The campaign
- * chooses this machine's share, lets jobs share clusters, gives the remaining rounds of a damaged
- * cluster to a new one, repeats inconclusive jobs, prints the progress, and stops when the user
- * asks. For one use.
+ * The one executor. A caller makes specifications and sums up their results. The campaign fills the
+ * machine with jobs, lets jobs share clusters, gives the remaining rounds of a damaged cluster to a
+ * new one, and stops when the user asks. For one use.
  *
  * @param <R> the result that the caller keeps of each job
  */
@@ -42,13 +42,7 @@ public final class Campaign<R> {
           .thenComparing(run -> !run.failedOnlyByKnownExposure())
           .thenComparing(run -> run.failedOnlyByKnownExposure() && !run.inconclusive().isEmpty());
 
-  /** Tries of a job whose result is inconclusive, as it may be on a busy machine. */
-  public static final int MAX_TRIES = 3;
-
   private final Testbed testbed;
-  private final Predicate<R> conclusive;
-  private Shard shard = new Shard(1, 1);
-  private int maxTries = 1;
 
   private int maxRounds;
   private BiPredicate<RunPlan, RunPlan> compatible = (_, _) -> false;
@@ -62,7 +56,6 @@ public final class Campaign<R> {
   /** The progress of one job. */
   private final class JobState {
     final Job<R> job;
-    int tries;
 
     /** True while the job runs, and for good once it has its result. */
     boolean taken;
@@ -72,30 +65,9 @@ public final class Campaign<R> {
     }
   }
 
-  /**
-   * Creates a campaign that runs each job once, on a cluster of its own.
-   *
-   * @param conclusive tells the results that need no repetition
-   */
-  public Campaign(Testbed testbed, Predicate<R> conclusive) {
+  /** Creates a campaign that runs each job once, on a cluster of its own. */
+  public Campaign(Testbed testbed) {
     this.testbed = testbed;
-    this.conclusive = conclusive;
-  }
-
-  /** Leaves the jobs of other shards out. */
-  public Campaign<R> sharded(Shard share) {
-    shard = share;
-    return this;
-  }
-
-  /**
-   * Tries an inconclusive job up to {@value #MAX_TRIES} times, as long as it is wanted. Only the
-   * last result is returned: a caller that judges a build must read every stored try, as the gate
-   * does.
-   */
-  public Campaign<R> retrying() {
-    maxTries = MAX_TRIES;
-    return this;
   }
 
   /**
@@ -119,33 +91,40 @@ public final class Campaign<R> {
   /**
    * Runs jobs until none is wanted that has no result.
    *
-   * @param wanted is asked whenever no cluster runs, with the results so far, for the jobs in the
-   *     order in which to run them; it may list finished jobs again
+   * @param wanted is asked whenever a job has ended, with the results so far, for the jobs in the
+   *     order in which to run them; it may list running and finished jobs again
    * @return one result for each finished job, in the order in which they finished
    * @throws InterruptedException where the user asked to stop, and a job is left
    * @throws org.ordeal.model.failure.OrdealException where a job cannot be planned or started
    */
   public List<R> run(Function<List<R>, List<Job<R>>> wanted) throws InterruptedException {
     // Ctrl-C interrupts the thread of a job, and the caller must still be able to write files.
-    try (ExecutorService threads = Executors.newFixedThreadPool(testbed.clusters())) {
-      for (var wave = next(wanted); !wave.isEmpty(); wave = next(wanted)) {
-        for (Future<Boolean> ended : threads.invokeAll(wave)) {
-          ended.get();
-        }
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      CompletionService<Integer> ended = new ExecutorCompletionService<>(threads);
+      int used = start(wanted, 0, ended);
+      while (used > 0) {
+        used = start(wanted, used - ended.take().get(), ended);
       }
     } catch (ExecutionException failed) {
-      Throwables.propagateIfPossible(failed.getCause(), InterruptedException.class);
+      Throwable cause = Objects.requireNonNull(failed.getCause());
+      Throwables.throwIfInstanceOf(cause, InterruptedException.class);
+      Throwables.throwIfUnchecked(cause);
       throw new IllegalStateException(failed);
     }
     return List.copyOf(results);
   }
 
-  /** Takes the work of the next clusters, which run side by side; none if nothing is left. */
-  private synchronized List<Callable<Boolean>> next(Function<List<R>, List<Job<R>>> wanted)
+  /**
+   * Starts jobs in their order for as long as the next one fits beside those that run.
+   *
+   * @param running the sum of their {@link Testbed#weight weights}
+   * @return that sum afterwards
+   */
+  private synchronized int start(
+      Function<List<R>, List<Job<R>>> wanted, int running, CompletionService<Integer> ended)
       throws InterruptedException {
     List<JobState> open =
         wanted.apply(List.copyOf(results)).stream()
-            .filter(job -> shard.has(job.number()))
             .map(
                 job ->
                     states.computeIfAbsent(
@@ -153,19 +132,22 @@ public final class Campaign<R> {
             .filter(state -> !state.taken)
             .distinct()
             .toList();
-    boolean timed =
-        open.stream().limit(testbed.clusters()).anyMatch(state -> state.job.measuresSpeed());
-    List<Callable<Boolean>> wave = new ArrayList<>();
-    while (!open.isEmpty() && wave.size() < (timed ? 1 : testbed.clusters())) {
+    int used = running;
+    while (!open.isEmpty()) {
+      int weight = testbed.weight(open.getFirst().job.footprint());
+      if (used + weight > testbed.weight(Footprint.MACHINE)) {
+        break;
+      }
       testbed.stopIfAsked();
-      wave.add(take(open));
+      ended.submit(take(open, weight));
+      used += weight;
       open = open.stream().filter(state -> !state.taken).toList();
     }
-    return wave;
+    return used;
   }
 
-  /** Takes the first job, and those that share its cluster. */
-  private Callable<Boolean> take(List<JobState> open) {
+  /** Takes the first job, and those that share its cluster. The work returns its weight. */
+  private Callable<Integer> take(List<JobState> open, int weight) {
     JobState first = open.getFirst();
     List<JobState> batch =
         open.stream()
@@ -181,7 +163,7 @@ public final class Campaign<R> {
     }
     return () -> {
       finish(batch, execute(batch.stream().map(state -> state.job).toList()));
-      return true;
+      return weight;
     };
   }
 
@@ -280,21 +262,14 @@ public final class Campaign<R> {
   /** A run of a given length has its answer with the first failure. */
   private boolean isAnswered(RunPlan plan, Results run) {
     return plan.request().faults().pace() == Pace.PLANNED
-        ? run.verdict() == Verdict.FAIL && !run.failedOnlyByKnownExposure()
-        : run.failures().stream().anyMatch(testbed.endsJob);
+        && run.verdict() == Verdict.FAIL
+        && !run.failedOnlyByKnownExposure();
   }
 
-  /** Stores the results of a batch, and reopens the jobs that need a try or another one. */
+  /** Stores the results of a batch, and reopens the jobs that its cluster did not get to. */
   private synchronized void finish(List<JobState> batch, List<R> made) {
-    batch.forEach(state -> state.taken = false);
-    for (int i = 0; i < made.size(); i++) {
-      JobState state = batch.get(i);
-      R result = made.get(i);
-      executed++;
-      state.taken = conclusive.test(result) || ++state.tries >= maxTries;
-      if (state.taken) {
-        results.add(result);
-      }
-    }
+    batch.stream().skip(made.size()).forEach(state -> state.taken = false);
+    executed += made.size();
+    results.addAll(made);
   }
 }

@@ -2,7 +2,6 @@ package org.ordeal.suite;
 
 import java.util.function.Function;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.run.Invocation;
 
@@ -11,11 +10,12 @@ import org.ordeal.runner.run.Invocation;
  * same job. Immutable.
  *
  * @param <R> the result that the caller keeps of it
- * @param number from 0; chooses the {@link Shard}, and tells repetitions of one specification apart
+ * @param number from 0; tells repetitions of one specification apart
  * @param title for the progress line; empty for no line
  * @param digest of its specification
  */
-public record Job<R>(int number, String title, String digest, JobBody<R> body) {
+public record Job<R>(
+    int number, String title, String digest, Footprint footprint, JobBody<R> body) {
 
   /** The work of a job. */
   public sealed interface JobBody<R> {}
@@ -37,24 +37,16 @@ public record Job<R>(int number, String title, String digest, JobBody<R> body) {
    */
   public static <R> Job<R> ofRun(
       String title, RunSpec spec, Invocation invocation, Function<JobOutcome, R> summary) {
-    return new Job<>(0, title, SpecFile.digest(spec), new OnCluster<>(spec, invocation, summary));
-  }
-
-  /**
-   * Returns a job that is no run, such as an exploration or a conformance case.
-   *
-   * @param spec a document that describes the work completely
-   */
-  public static <R> Job<R> of(String title, Object spec, Interruptible<R> work) {
-    return new Job<>(0, title, Documents.digest(spec), work);
-  }
-
-  boolean measuresSpeed() {
-    return body instanceof OnCluster<R> run && run.spec().load().measuresSpeed();
+    return new Job<>(
+        0,
+        title,
+        SpecFile.digest(spec),
+        Footprint.of(spec),
+        new OnCluster<>(spec, invocation, summary));
   }
 
   /** Returns the same work under another number. */
   public Job<R> numbered(int other) {
-    return new Job<>(other, title, digest, body);
+    return new Job<>(other, title, digest, footprint, body);
   }
 }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterRuntime;
@@ -24,6 +23,8 @@ import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec;
@@ -55,7 +56,7 @@ public class Testbed {
   private Progress progress;
   private List<Note> notes = List.of();
   private int clusters = 1;
-  Predicate<Results.Failure> endsJob = _ -> false;
+  private int processors = 1;
 
   /** Creates a testbed that prints only the verdicts of rounds. */
   public Testbed(Consumer<String> output, Interruption interruption) {
@@ -70,21 +71,32 @@ public class Testbed {
     return this;
   }
 
-  /** Runs one cluster at a time for each 3 processors and 4 GiB of free memory, at most four. */
+  /**
+   * Runs one cluster at a time for each 3 processors and 4 GiB of free memory, at most four; and
+   * one simulated run for each processor and GiB.
+   */
   public Testbed sideBySide(int processors, long freeMebibytes) {
+    this.processors = Math.clamp(freeMebibytes / 1024, 1, processors);
     clusters = Math.clamp(Math.min(processors / 3, freeMebibytes / 4096), 1, 4);
     // The counters of several runs cannot share one line.
     return clusters == 1 ? this : showing(Progress.onlyVerdicts(output));
   }
 
-  /** Selects the failures that end their job, so that no cluster takes the remaining rounds. */
-  public Testbed failingFast(Predicate<Results.Failure> decisive) {
-    endsJob = decisive;
-    return this;
+  /**
+   * Returns the share of this machine that a job takes, in units of which the machine has a whole
+   * number.
+   */
+  int weight(Footprint footprint) {
+    return processors * clusters / atOnce(footprint);
   }
 
-  int clusters() {
-    return clusters;
+  /** Returns the number of jobs of one size that run side by side. */
+  public int atOnce(Footprint footprint) {
+    return switch (footprint) {
+      case PROCESSOR -> processors;
+      case CLUSTER -> clusters;
+      case MACHINE -> 1;
+    };
   }
 
   /** Sets further notes for each run's results. */
@@ -93,7 +105,10 @@ public class Testbed {
     return this;
   }
 
-  /** Starts this instrumented copy in place of its build, except in runs that measure speed. */
+  /**
+   * Starts this instrumented copy in place of its build, except in simulations and measurements of
+   * speed.
+   */
   public void recordCoverage(SystemUnderTest build) {
     instrumented.put(build.name() + build.digest(), build);
   }
@@ -153,6 +168,17 @@ public class Testbed {
                         .contains(FaultRequirement.DISK));
   }
 
+  /** Returns whether the simulation can make a run. */
+  public static boolean canSimulate(RunSpec spec) {
+    RunSpec simulated = spec.withCluster(spec.cluster().withRuntime(Servers.SIMULATION));
+    try {
+      plan(simulated);
+      return runtime(simulated).missing().isEmpty();
+    } catch (OrdealException refused) {
+      return false;
+    }
+  }
+
   private static ClusterRuntime runtime(RunSpec spec) {
     return Runtimes.named(spec.cluster().runtime());
   }
@@ -198,7 +224,7 @@ public class Testbed {
           "%s was built anew between two runs. Start the command again to test the new build."
               .formatted(system.name()));
     }
-    return spec.load().measuresSpeed() ? system : instrumented(system);
+    return Footprint.of(spec) != Footprint.CLUSTER ? system : instrumented(system);
   }
 
   /** Returns the notes that the results of a plan will have. */
@@ -229,9 +255,14 @@ public class Testbed {
 
   /** Executes a plan on one cluster, which may end before the last round. */
   RunOutcome execute(RunPlan plan, Invocation invocation) {
+    return execute(plan, invocation, progress);
+  }
+
+  /** Executes a plan with a listener of its own. */
+  public RunOutcome execute(RunPlan plan, Invocation invocation, Progress listener) {
     RunSpec spec = plan.request();
     return Run.of(
-            plan, runtime(spec), name -> unchanged(spec.withSystem(name)), progress, interruption)
+            plan, runtime(spec), name -> unchanged(spec.withSystem(name)), listener, interruption)
         .noting(notes(plan))
         .execute(invocation);
   }

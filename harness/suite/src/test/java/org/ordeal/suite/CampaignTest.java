@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,7 +60,6 @@ class CampaignTest {
   private final List<Invocation> invocations = new CopyOnWriteArrayList<>();
   private Runnable duringRun = () -> {};
   private int processors = 2;
-  private Predicate<Failure> decisive = _ -> false;
 
   /**
    * Returns a campaign whose clusters end after two rounds, with these verdicts and then the last.
@@ -89,8 +88,7 @@ class CampaignTest {
             return Collections.nCopies(roundsBegun(run), run.results());
           }
         };
-    return new Campaign<>(
-        fake.failingFast(decisive).sideBySide(processors, 1 << 16), verdict -> verdict != UNKNOWN);
+    return new Campaign<>(fake.sideBySide(processors, 1 << 16));
   }
 
   private Job<Verdict> job(RunSpec spec) {
@@ -117,36 +115,23 @@ class CampaignTest {
     duringRun = allStarted::arriveAndAwaitAdvance;
     RunSpec spec = KILL.withWarmUp(timed ? Duration.ofMinutes(1) : null);
     var jobs = IntStream.range(0, 4).mapToObj(seed -> job(spec.withSeed(seed))).toList();
-    List<Integer> asked = new ArrayList<>();
+    AtomicInteger most = new AtomicInteger();
 
     campaign(PASS)
         .run(
             done -> {
-              assertThat(done).as("no run is under way").hasSameSizeAs(clusters);
-              asked.add(done.size());
+              most.accumulateAndGet(clusters.size() - done.size(), Math::max);
               return jobs;
             });
 
-    assertThat(asked).startsWith(0, together).endsWith(4);
+    assertThat(allStarted.getPhase()).isEqualTo(4 / together);
+    assertThat(most).hasValueLessThanOrEqualTo(together);
   }
 
   @Test
-  void shouldRepeatOnlyAnInconclusiveJobAndTwiceAtMost() throws Exception {
-    assertThat(campaign(UNKNOWN, UNKNOWN, PASS).retrying().run(seeds(1))).containsExactly(PASS);
-    assertThat(campaign(UNKNOWN, UNKNOWN, UNKNOWN, PASS).retrying().run(seeds(1)))
-        .containsExactly(UNKNOWN);
-    assertThat(campaign(FAIL, PASS).retrying().run(seeds(1))).containsExactly(FAIL);
-    assertThat(campaign(UNKNOWN, PASS).run(seeds(1))).containsExactly(UNKNOWN);
-  }
-
-  @Test
-  void shouldRunEachJobOfItsShardOnce() throws Exception {
-    campaign(PASS).sharded(new Shard(2, 3)).run(seeds(9));
-
-    assertThat(clusters)
-        .extracting(plan -> plan.request().seed())
-        .containsExactlyInAnyOrder(1L, 4L, 7L);
-    assertThat(lines.toString()).contains("3 to go: seed 1");
+  void shouldRunEachJobOnceWhateverItsVerdict() throws Exception {
+    assertThat(campaign(UNKNOWN, PASS).run(seeds(2))).containsExactly(UNKNOWN, PASS);
+    assertThat(lines.toString()).contains("2 to go: seed 0");
   }
 
   @Test
@@ -168,15 +153,6 @@ class CampaignTest {
     assertThat(invocations)
         .extracting(Invocation::job)
         .containsExactly(new JobLink(job.digest(), false), new JobLink(job.digest(), true));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, 1", "false, 2"})
-  void shouldStartNoClusterAfterADecisiveFailure(boolean decides, int started) throws Exception {
-    decisive = _ -> decides;
-
-    assertThat(campaign(FAIL, PASS).run(List.of(job(KILL.withRounds(3))))).containsExactly(FAIL);
-    assertThat(clusters).hasSize(started);
   }
 
   @Test

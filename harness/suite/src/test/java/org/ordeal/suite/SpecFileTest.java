@@ -175,10 +175,10 @@ class SpecFileTest {
       textBlock =
           """
       {"cluster": {"nodez": 3}}           | cluster.nodez is unknown
-      {"cluster": {"topology": "ring"}}   | cluster.topology must be one of
-      {"cluster": {"flush": 1}}           | cluster.flush must be one of
+      {"cluster": {"topology": "ring"}}   | cluster.topology is invalid
+      {"cluster": {"flush": 1}}           | cluster.flush is invalid
       {"cluster": 3}                      | cluster must be one object
-      {"load": {"timeMillis": "60s"}}     | load.timeMillis must be a whole number
+      {"load": {"timeMillis": "soon"}}    | is not a duration
       {"load": {"rate": 1.5}}             | load.rate must be a whole number
       {"load": {"shape": {"topics": 17}}} | give 1 to 16
       {"faults": {"requests": "kill"}}    | faults.requests must be a list

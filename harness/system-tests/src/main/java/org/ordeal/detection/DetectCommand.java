@@ -8,34 +8,38 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.PluginCommand;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.options.PolicyFiles;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.DistributionProvider;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.detection.ForkSet.Fork;
+import org.ordeal.detection.Scoreboard.ClosingRow;
 import org.ordeal.detection.Scoreboard.ForkOutcome;
 import org.ordeal.detection.Scoreboard.ForkTry;
-import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.run.Invocation;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.gate.FirstPolicy;
-import org.ordeal.suite.gate.Gate;
-import org.ordeal.suite.gate.Gate.GateResult;
-import org.ordeal.suite.gate.Gate.Status;
-import org.ordeal.suite.gate.Work;
+import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.policy.FirstPolicy;
+import org.ordeal.suite.policy.Policy;
+import org.ordeal.suite.release.GateEnvironment;
+import org.ordeal.suite.release.GateRequest;
+import org.ordeal.suite.release.GateRequest.ResultPlaces;
+import org.ordeal.suite.release.ReleaseGate;
+import org.ordeal.suite.release.ReleaseGate.Persistence;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -118,9 +122,11 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
 
   private ExitCode score(String release, List<Fork> forks, Console console)
       throws IOException, InterruptedException {
-    Documents.saveText(dist().resolveSibling(POLICY), FirstPolicy.of(system()));
+    Documents.saveText(dist().resolveSibling(POLICY), FirstPolicy.of(system(), null));
     List<String> rules =
-        gate(List.of(), dist()).get().lacking().stream().map(Work::rule).distinct().toList();
+        Policy.read(dist().resolveSibling(POLICY)).rules().stream()
+            .map(rule -> rule.scope().id())
+            .toList();
     List<Fork> scored = forks.stream().filter(fork -> fork.notScored() == null).toList();
     String harness = Testbed.harnessDigest();
     // By the folder trials, a gate on the whole store knows that these runs are broken on purpose.
@@ -169,12 +175,26 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
     Files.deleteIfExists(dist().resolve(ForkSwitch.RAN));
     Files.createSymbolicLink(dist().resolve(ForkSwitch.RAN), records);
     ForkBuild.switchOn(dist(), on);
-    Supplier<GateResult> decision = gate(List.of(rule), runs);
+    // All tries share the results of the baseline.
+    Path baseline = runs.resolve(StoreScan.BASELINE);
+    Files.deleteIfExists(baseline);
+    Files.createSymbolicLink(
+        baseline, Files.createDirectories(dist().resolveSibling(StoreScan.BASELINE)));
+    ReleaseGate gate = gate(rule, runs);
     // A testbed remembers the digest of a system, so each try needs a new one.
-    Testbed testbed = console.testbed().failingFast(Failure::isNew);
+    Testbed testbed =
+        console
+            .testbed()
+            .sideBySide(
+                Runtime.getRuntime().availableProcessors(),
+                Machine.availableMebibytes().orElse(0L));
     try {
-      var invocation = new Invocation(List.of("ordeal", "dev", "detect"), runs);
-      Gate.complete(() -> decision.get().useful(), new Shard(1, 1), testbed, invocation);
+      gate.complete(
+          Persistence.STOP_AT_FAILURE,
+          new Shard(1, 1),
+          testbed,
+          List.of("ordeal", "dev", "detect"),
+          _ -> {});
     } catch (EnvironmentException e) {
       testbed.stopIfAsked();
       if (FileTree.directories(records).isEmpty()) {
@@ -183,18 +203,31 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
       console.log("The rule broke off, perhaps because of a fork: " + e.getMessage());
     }
     List<Fork> ran = on.stream().filter(one -> Files.exists(records.resolve(one.name()))).toList();
-    var reasons = decision.get().ruleResults().stream().filter(result -> !result.held()).toList();
+    List<ClosingRow> reasons =
+        gate.report().rows().stream()
+            .filter(row -> row.verdict() != Verdict.PASS)
+            .map(
+                row ->
+                    new ClosingRow(
+                        row.verdict() == Verdict.FAIL,
+                        "%s: %s %s"
+                            .formatted(
+                                row.name(), row.text(), row.evidence().stream().limit(1).toList())))
+            .toList();
     ForkTry done = new ForkTry(harness, rule, ids(on), ids(ran), reasons);
     console.log("ran: %s; %s".formatted(names(ran), describe(done)));
     return done;
   }
 
-  /** Returns the gate's decision on the build as it is switched now. It knows nothing of forks. */
-  private Supplier<GateResult> gate(List<String> only, Path runs) {
-    String digest = Systems.resolve(system(), _ -> {}).digest();
-    Gate gate = new Gate(new Gate.Named(system(), null, _ -> digest)).only(only);
-    Path policy = dist().resolveSibling(POLICY);
-    return () -> gate.decide(policy, Gate.hasResults(runs) ? List.of(runs) : List.of(), List.of());
+  /** Returns the gate of the build as it is switched now. It knows nothing of forks. */
+  private ReleaseGate gate(String rule, Path runs) {
+    Policy policy = Policy.read(dist().resolveSibling(POLICY));
+    ResultPlaces places =
+        new ResultPlaces(Stream.of(runs).filter(ReleaseGate::hasResults).toList(), runs, false);
+    return new ReleaseGate(
+        new GateRequest(
+            policy, policy.only(List.of(rule), null), system(), policy.baseline(), places),
+        GateEnvironment.of(name -> Systems.resolve(name, _ -> {}).digest(), PolicyFiles::read));
   }
 
   private static List<String> ids(List<Fork> forks) {
@@ -208,8 +241,8 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
   private static String describe(ForkTry done) {
     String verdict = done.passed() ? "pass" : done.failed() ? "fail" : "unknown";
     return done.reasons().stream()
-        .filter(reason -> reason.status() == Status.FAIL || !done.failed())
-        .map(one -> "\n  " + one.message() + (one.run() == null ? "" : " [" + one.run() + "]"))
+        .filter(reason -> reason.failed() || !done.failed())
+        .map(one -> "\n  " + one.text())
         .collect(joining("", "%s (%s)".formatted(done.rule(), verdict), ""));
   }
 }

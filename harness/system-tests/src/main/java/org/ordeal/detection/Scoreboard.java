@@ -12,8 +12,6 @@ import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
-import org.ordeal.suite.gate.Gate.RuleResult;
-import org.ordeal.suite.gate.Gate.Status;
 
 /**
  * The search for the forks of a shared build that a policy catches, by binary splitting (adaptive
@@ -48,17 +46,17 @@ final class Scoreboard {
    * @param harness the build of Ordeal that decided
    * @param on the {@link Fork#id} of each fork that was on
    * @param ran those whose code ran; the others were as good as off
-   * @param reasons the results that closed the gate
+   * @param reasons the rows that closed the gate
    */
   record ForkTry(
-      String harness, String rule, List<String> on, List<String> ran, List<RuleResult> reasons) {
+      String harness, String rule, List<String> on, List<String> ran, List<ClosingRow> reasons) {
 
     boolean passed() {
       return reasons.isEmpty();
     }
 
     boolean failed() {
-      return reasons.stream().anyMatch(reason -> reason.status() == Status.FAIL);
+      return reasons.stream().anyMatch(reason -> reason.failed());
     }
 
     /** Returns whether this is the rule's answer for a fork. A broken rule answers for all. */
@@ -66,6 +64,13 @@ final class Scoreboard {
       return passed() ? on.contains(fork) : ran.stream().allMatch(fork::equals);
     }
   }
+
+  /**
+   * A row that closed the gate.
+   *
+   * @param failed false if it only lacked results
+   */
+  record ClosingRow(boolean failed, String text) {}
 
   /** Runs one rule of the policy while some forks are on. */
   @FunctionalInterface

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cluster.systems.ReferenceProvider;
-import org.ordeal.suite.gate.FirstPolicy;
+import org.ordeal.suite.policy.FirstPolicy;
 
 class DetectCommandTest {
 
@@ -39,7 +39,7 @@ class DetectCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"real.yaml", "six.yaml", "twelve.yaml", "last-twelve.yaml"})
   void shouldNameOnlyRulesOfTheFirstPolicy(String set) {
-    String policy = FirstPolicy.of("rocketmq:5.5.1");
+    String policy = FirstPolicy.of("rocketmq:5.5.1", null);
 
     assertThat(ForkSet.read(ReferenceProvider.home().resolve("benchmarks/forks/" + set)).forks())
         .filteredOn(fork -> fork.caughtBy() != null)

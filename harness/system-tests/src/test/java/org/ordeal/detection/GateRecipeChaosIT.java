@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cli.Main;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.disk.FuseSupport;
-import org.ordeal.suite.gate.Build.Provenance;
+import org.ordeal.suite.ledger.TryLedger;
 
 /**
  * Gates a build with the commands of the tutorial and a part of the first policy. {@code
@@ -29,7 +29,7 @@ import org.ordeal.suite.gate.Build.Provenance;
  * gate are kept.
  */
 class GateRecipeChaosIT {
-  private static final String SHORT = "acks-dledger-sync,crash-images,single";
+  private static final String SHORT = "crash-images,single";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path scratch;
@@ -53,7 +53,7 @@ class GateRecipeChaosIT {
     assertThat(step(2, system, 1, only)).contains("Missing results");
     assertThat(step(3, system, 0, only)).contains("1 to go", "Not tested: ", "The gate is open");
     assertThat(step(3, system, 0, only)).doesNotContain("1 to go");
-    assertThat(scratch.resolve("store").resolve(Provenance.FILE)).content().contains(system);
+    assertThat(scratch.resolve("store").resolve(TryLedger.FILE)).content().contains(system);
   }
 
   @ParameterizedTest

@@ -2,9 +2,9 @@ package org.ordeal.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.ordeal.suite.gate.Gate.Status.FAIL;
-import static org.ordeal.suite.gate.Gate.Status.OK;
-import static org.ordeal.suite.gate.Gate.Status.UNMET;
+import static org.ordeal.history.Verdict.FAIL;
+import static org.ordeal.history.Verdict.PASS;
+import static org.ordeal.history.Verdict.UNKNOWN;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.detection.ForkSet.Fork;
+import org.ordeal.detection.Scoreboard.ClosingRow;
 import org.ordeal.detection.Scoreboard.ForkTry;
-import org.ordeal.suite.gate.Gate.RuleResult;
-import org.ordeal.suite.gate.Gate.Status;
+import org.ordeal.history.Verdict;
 
 /** Forks are letters, of which z is a control, and the rules are 1 and 2. */
 class ScoreboardTest {
@@ -28,7 +28,7 @@ class ScoreboardTest {
   private int interruptAfter = 100;
 
   /** The result of a rule for the forks whose code runs. */
-  private BiFunction<String, String, Status> gate = (_, _) -> OK;
+  private BiFunction<String, String, Verdict> gate = (_, _) -> PASS;
 
   @Test
   void shouldRunARuleThatPassesOnceForAllForks() throws Exception {
@@ -60,7 +60,7 @@ class ScoreboardTest {
       int bits = set;
       harness = "build " + set;
       tries.clear();
-      gate = (_, ran) -> ran.chars().anyMatch(c -> ((bits >> (c - 'a')) & 1) == 1) ? FAIL : OK;
+      gate = (_, ran) -> ran.chars().anyMatch(c -> ((bits >> (c - 'a')) & 1) == 1) ? FAIL : PASS;
 
       String[] outcomes = score(forks("abcd")).split(" ", -1);
 
@@ -90,7 +90,7 @@ class ScoreboardTest {
 
   @Test
   void shouldTakeUnknownForNoCatchAndNotLetItHideAnotherFork() throws Exception {
-    gate = (_, ran) -> ran.contains("a") ? UNMET : ran.contains("b") ? FAIL : OK;
+    gate = (_, ran) -> ran.contains("a") ? UNKNOWN : ran.contains("b") ? FAIL : PASS;
 
     assertThat(score(forks("abc"))).isEqualTo("undecided caught missed");
   }
@@ -117,7 +117,7 @@ class ScoreboardTest {
 
   @Test
   void shouldGiveNoSecondTryForAnotherNameSelectionOrHint() throws Exception {
-    gate = (_, ran) -> ran.contains("b") ? UNMET : OK;
+    gate = (_, ran) -> ran.contains("b") ? UNKNOWN : PASS;
     score(forks("abc"));
     tries.clear();
     failing("1", ".+");
@@ -138,7 +138,7 @@ class ScoreboardTest {
   }
 
   private void failing(String name, String forks) {
-    gate = (rule, ran) -> rule.equals(name) && ran.matches(forks) ? FAIL : OK;
+    gate = (rule, ran) -> rule.equals(name) && ran.matches(forks) ? FAIL : PASS;
   }
 
   private String score(List<Fork> forks) throws Exception {
@@ -152,13 +152,13 @@ class ScoreboardTest {
     }
     tries.add(rule + names(on));
     List<Fork> ran = on.stream().filter(fork -> !neverRun.contains(fork.name())).toList();
-    var result = new RuleResult(1, gate.apply(rule, names(ran)), "A result.", null);
+    Verdict verdict = gate.apply(rule, names(ran));
     return new ForkTry(
         harness,
         rule,
         on.stream().map(Fork::id).toList(),
         ran.stream().map(Fork::id).toList(),
-        result.held() ? List.of() : List.of(result));
+        verdict == PASS ? List.of() : List.of(new ClosingRow(verdict == FAIL, "A row.")));
   }
 
   private Scoreboard board() {

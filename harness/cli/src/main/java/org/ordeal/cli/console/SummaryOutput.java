@@ -6,20 +6,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.reports.summary.SummaryWriter;
-import org.ordeal.runner.run.Invocation;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.gate.Gate;
-import org.ordeal.suite.gate.Gate.GateResult;
-import org.ordeal.suite.gate.Work;
+import org.ordeal.suite.release.GateReport;
+import org.ordeal.suite.release.ReleaseGate;
+import org.ordeal.suite.release.ReleaseGate.Persistence;
 
 /**
  * The progress and the summary of {@code gate}, {@code matrix} and {@code test}. The files are
@@ -85,36 +84,41 @@ public final class SummaryOutput {
   }
 
   /**
-   * Makes the results that a policy lacks, and updates the files after each. Ctrl-C ends it with
+   * Makes the results that a policy lacks, and updates the files now and then. Ctrl-C ends it with
    * the results so far, and with the exit code 2 unless a failure was found.
    *
-   * @param wanted chooses the work of a decision
+   * @param command the command line, which each run records
    * @param conclusion gets the last decision, and gives the exit code
    */
   public int run(
-      Supplier<GateResult> gate,
-      Function<GateResult, List<Work>> wanted,
+      ReleaseGate gate,
+      Persistence persistence,
       Shard share,
       Testbed testbed,
-      Invocation invocation,
-      Function<GateResult, ExitCode> conclusion) {
-    Supplier<List<Work>> next =
-        () -> {
-          GateResult decision = gate.get();
-          update(decision.summary(_ -> RUNNING));
-          return wanted.apply(decision);
-        };
+      List<String> command,
+      Function<GateReport, ExitCode> conclusion) {
     update(latest);
     return console.interruptible(
         INTERRUPTED,
         () -> {
           try {
-            Gate.complete(next, share, testbed, invocation);
+            gate.complete(
+                persistence, share, testbed, command, soFar -> update(soFar.summary(_ -> RUNNING)));
           } catch (InterruptedException asked) {
-            return print(latest.unfinished(INTERRUPTED + " The same command continues."));
+            return print(
+                gate.report()
+                    .summary(_ -> RUNNING)
+                    .unfinished(INTERRUPTED + " The same command continues."));
           }
-          return conclusion.apply(gate.get());
+          return conclusion.apply(gate.report());
         });
+  }
+
+  /** Returns a testbed that runs as many tries side by side as this machine can take. */
+  public Testbed wholeMachine() {
+    return testbed()
+        .sideBySide(
+            Runtime.getRuntime().availableProcessors(), Machine.availableMebibytes().orElse(0L));
   }
 
   /** Writes and prints the last summary, and returns the exit code of its verdict. */

@@ -2,14 +2,13 @@ package org.ordeal.cli.files;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
@@ -19,6 +18,7 @@ import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
 import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.LikeOption;
+import org.ordeal.cli.options.PolicyFiles;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.SystemUnderTest;
@@ -35,15 +35,16 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.run.Invocation;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.gate.Build.Provenance;
-import org.ordeal.suite.gate.FirstPolicy;
-import org.ordeal.suite.gate.Gate;
-import org.ordeal.suite.gate.Gate.GateResult;
-import org.ordeal.suite.gate.Policy;
-import org.ordeal.suite.gate.Work;
+import org.ordeal.suite.policy.FirstPolicy;
+import org.ordeal.suite.policy.Policy;
+import org.ordeal.suite.release.GateEnvironment;
+import org.ordeal.suite.release.GateReport;
+import org.ordeal.suite.release.GateRequest;
+import org.ordeal.suite.release.GateRequest.ResultPlaces;
+import org.ordeal.suite.release.ReleaseGate;
+import org.ordeal.suite.release.ReleaseGate.Persistence;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,6 +78,12 @@ public final class GateCommand extends Subcommand {
   boolean run;
 
   @Option(
+      names = "--dry-run",
+      description =
+          "Print the clusters, settings, faults and expected minutes of the missing results, and start nothing.")
+  boolean dryRun;
+
+  @Option(
       names = "--system",
       paramLabel = "SYSTEM",
       description = "The build to judge. Default: the build tested last.")
@@ -89,7 +96,7 @@ public final class GateCommand extends Subcommand {
       names = "--baseline",
       paramLabel = "SYSTEM|DIR",
       description =
-          "An earlier release, or its results. A failure that it has too, and no less, leaves the gate open. With a release, the summary lists the changed lines that never ran.")
+          "An earlier release, or its results. A failure that it has about as often leaves the gate open. With a release, the summary lists the changed lines that never ran. Default: 'baseline' of the policy.")
   @Nullable String baseline;
 
   @Mixin StoreOption store;
@@ -131,11 +138,13 @@ public final class GateCommand extends Subcommand {
   @Option(names = "--json", description = "Print the decision as one JSON object.")
   boolean json;
 
+  private final Map<String, SystemUnderTest> builds = new HashMap<>();
+
   @Override
   public Integer call() {
     Console console = Console.of(spec, json);
     SummaryOutput output = new SummaryOutput(console, store.path(), summary);
-    return init || kubernetes.prints()
+    return init || dryRun || kubernetes.prints()
         ? execute(console, output)
         : output.around(() -> execute(console, output));
   }
@@ -145,98 +154,86 @@ public final class GateCommand extends Subcommand {
       throw new UsageException(
           "Name the build to test, as in --system dist:DIR or --system reference.");
     }
-    if ((shard != null && !run) || (init && run)) {
-      throw new UsageException("--shard needs --run; --init excludes --run.");
+    if ((shard != null && !run) || (init && (run || dryRun))) {
+      throw new UsageException("--shard needs --run; --init excludes --run and --dry-run.");
     }
     if ((keepGoing && !run) || (init ? !only.isEmpty() : !like.files.isEmpty())) {
       throw new UsageException(
           "--keep-going needs --run; --like needs --init; --init excludes --only.");
     }
     boolean asJob = kubernetes.asked();
-    if (asJob && (!run || !storedBaseline().isEmpty())) {
-      throw new UsageException("--kubernetes needs --run, and a system as --baseline, if any.");
+    if (asJob && !run) {
+      throw new UsageException("--kubernetes needs --run.");
     }
     if (init) {
       return init();
     }
     Policy rules = Policy.read(policy); // A mistake in it is reported before any download.
-    Map<String, SystemUnderTest> systems = new HashMap<>();
-    Function<String, SystemUnderTest> build =
-        name -> systems.computeIfAbsent(name, _ -> Systems.resolve(name, console::log));
-    String earlier = storedBaseline().isEmpty() ? baseline : null;
-    Gate gate =
-        new Gate(new Gate.Named(system, earlier, name -> build.apply(name).digest()))
-            .only(only)
-            .only(topology);
-    Optional<ChangedLines> changes =
-        system == null || earlier == null
-            ? Optional.empty()
-            : ChangedLines.of(build.apply(system), build.apply(earlier));
-    changes.ifPresent(lines -> gate.measureCoverage(lines::coverage));
-    if (!run) {
-      return print(decide(gate), output).number();
+    if (asJob && !dryRun) {
+      return inPods(rules, console, output);
     }
-    if (asJob) {
-      return inPods(gate, console, output);
+    Testbed testbed = output.wholeMachine();
+    ReleaseGate gate = gate(rules, stored(), console);
+    if (dryRun) {
+      rules.warnings().forEach(console::log);
+      gate.preview(testbed).forEach(console::summary);
+      return printJson(gate.report(), ExitCode.PASS).number();
+    }
+    Optional<ChangedLines> changes = measureCoverage(gate, rules, console);
+    if (!run) {
+      return print(gate.report(), output).number();
     }
     Shard share = Shard.parse(shard == null ? "1/1" : shard);
-    String tested = Objects.requireNonNull(system);
-    var candidate =
-        new Provenance(tested, build.apply(tested).digest(), Instant.now().toString(), 0);
-    Documents.save(store.path().resolve(Provenance.FILE), candidate);
     FuseSupport fuse = FuseSupport.probe();
-    if (!fuse.available() && decide(gate).lacking().stream().anyMatch(Work::needsFaultDisks)) {
+    if (!fuse.available() && gate.needsFaultDisks()) {
       throw new EnvironmentException(
-          "The policy has disk faults, which need FUSE. %s For a weaker test, choose the rules without disk faults by --only."
+          "The policy states SYNC_FLUSH or has disk faults, and a real cluster needs FUSE for both. %s For a weaker test, add 'allow-untested: synced' or 'runtime: simulation' to its defaults, or choose other rules by --only."
               .formatted(fuse.reason()));
     }
-    // With a baseline, the gate can accept a defect that the policy does not list.
-    Testbed testbed =
-        output
-            .testbed()
-            .failingFast(one -> !keepGoing && (baseline == null ? !rules.lists(one) : one.isNew()))
-            .sideBySide(
-                Runtime.getRuntime().availableProcessors(),
-                Machine.availableMebibytes().orElse(0L));
     changes.ifPresent(
         lines -> testbed.recordCoverage(lines.instrumented(Machine.cache("coverage"))));
     return output.run(
-        () -> decide(gate),
-        keepGoing ? GateResult::lacking : GateResult::useful,
+        gate,
+        keepGoing ? Persistence.KEEP_GOING : Persistence.STOP_AT_FAILURE,
         share,
         testbed,
-        new Invocation(commandLine(), store.path()),
-        decision -> {
-          if (shard == null) {
-            return print(decision, output);
-          }
-          String done =
-              "Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards."
-                  .formatted(shard);
-          output.print(decision.summary(GateCommand::headline).unfinished(done));
-          return ExitCode.PASS;
-        });
+        commandLine(),
+        report -> shard == null ? print(report, output) : printShard(report, output));
+  }
+
+  private ExitCode printShard(GateReport report, SummaryOutput output) {
+    String done =
+        "Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards."
+            .formatted(shard);
+    output.print(report.summary(GateCommand::headline).unfinished(done));
+    return ExitCode.PASS;
   }
 
   /** Lets pods make the results, and judges them here. */
-  private int inPods(Gate gate, Console console, SummaryOutput output) {
+  private int inPods(Policy rules, Console console, SummaryOutput output) {
+    String earlier = baseline(rules);
+    if (earlier != null && !Policy.isSystem(earlier)) {
+      throw new UsageException("--kubernetes needs a system as the baseline, if any.");
+    }
     // Pods know nothing of the results that are here, so they may make any that the policy demands.
-    List<Work> all = gate.decide(policy, List.of(), List.of()).lacking();
+    boolean disks = gate(rules, List.of(), console).needsFaultDisks();
     return kubernetes.run(
         console,
         new PodWork(
-            Stream.of(system, baseline).filter(Objects::nonNull).toList(),
-            all.stream().anyMatch(Work::needsFaultDisks),
+            Stream.of(system, earlier).filter(Objects::nonNull).toList(),
+            disks,
             store.path().resolve("shards"),
             true,
             List.of(kubernetes.share(), "--store=" + PodMain.RESULTS)),
         shards -> {
+          ReleaseGate gate = gate(rules, stored(), console);
+          var _ = measureCoverage(gate, rules, console);
           ExitCode made = ShardOptions.worst(shards.stream().map(ShardResult::exitCode));
           if (made == ExitCode.PASS) {
-            return print(decide(gate), output);
+            return print(gate.report(), output);
           }
           output.print(
-              decide(gate)
+              gate.report()
                   .summary(GateCommand::headline)
                   .unfinished("Not finished: a pod did not complete its share."));
           return made;
@@ -251,13 +248,18 @@ public final class GateCommand extends Subcommand {
     options.system = Objects.requireNonNullElse(system, "");
     options.topology = Objects.requireNonNullElse(topology, options.topology);
     Servers cluster = like.adoptOne(options);
+    Path folder = policy.toAbsolutePath().normalize().resolveSibling("");
+    List<Path> files =
+        like.files.stream()
+            .map(file -> folder.relativize(file.toAbsolutePath().normalize()))
+            .toList();
     String tested = options.system;
     like.messages().forEach(out()::println);
     Documents.saveText(
         policy,
         like.files.isEmpty()
             ? FirstPolicy.of(tested, topology)
-            : FirstPolicy.like(tested, cluster, like.caveats(tested)));
+            : FirstPolicy.like(tested, cluster, files));
     out()
         .printf(
             "Wrote %s. Next: ordeal gate --run --system %s --policy %s%n",
@@ -265,30 +267,65 @@ public final class GateCommand extends Subcommand {
     return ExitCode.PASS.number();
   }
 
-  /** Returns the directory of the baseline; none if the baseline is a system. */
-  private List<Path> storedBaseline() {
-    return baseline == null || Gate.isSystem(baseline) ? List.of() : List.of(Path.of(baseline));
+  private @Nullable String baseline(Policy rules) {
+    return baseline == null ? rules.baseline() : baseline;
   }
 
-  private GateResult decide(Gate gate) {
+  /** Returns the directories whose results count. */
+  private List<Path> stored() {
     List<Path> paths = new ArrayList<>(results);
-    if ((run || results.isEmpty()) && Gate.hasResults(store.path())) {
+    if ((run || results.isEmpty()) && ReleaseGate.hasResults(store.path())) {
       paths.add(store.path());
     }
-    return gate.decide(policy, paths, storedBaseline());
+    return paths;
   }
 
-  private ExitCode print(GateResult decision, SummaryOutput output) {
-    ExitCode code = output.print(decision.summary(GateCommand::headline));
+  private ReleaseGate gate(Policy rules, List<Path> stored, Console console) {
+    // A digest only finds stored results, so a preview without any needs no download.
+    UnaryOperator<String> digests =
+        name ->
+            dryRun && stored.isEmpty() && Systems.outline(name).isPresent()
+                ? Documents.digest(name)
+                : build(name, console).digest();
+    return new ReleaseGate(
+        new GateRequest(
+            rules,
+            rules.only(only, topology),
+            system,
+            baseline(rules),
+            new ResultPlaces(stored, store.path(), false)),
+        GateEnvironment.of(digests, PolicyFiles::read));
+  }
+
+  private SystemUnderTest build(String name, Console console) {
+    return builds.computeIfAbsent(name, _ -> Systems.resolve(name, console::log));
+  }
+
+  private Optional<ChangedLines> measureCoverage(ReleaseGate gate, Policy rules, Console console) {
+    String earlier = baseline(rules);
+    Optional<ChangedLines> changes =
+        system == null || earlier == null || !Policy.isSystem(earlier)
+            ? Optional.empty()
+            : ChangedLines.of(build(system, console), build(earlier, console));
+    changes.ifPresent(lines -> gate.measureCoverage(lines::coverage));
+    return changes;
+  }
+
+  private ExitCode print(GateReport report, SummaryOutput output) {
+    ExitCode code = output.print(report.summary(GateCommand::headline));
+    return printJson(report, code == ExitCode.PASS ? code : ExitCode.VIOLATED);
+  }
+
+  private ExitCode printJson(GateReport report, ExitCode code) {
     if (json) {
-      out().println(Documents.tree(decision));
+      out().println(Documents.tree(report.json()));
     }
-    return code == ExitCode.PASS ? code : ExitCode.VIOLATED;
+    return code;
   }
 
   private static String headline(Verdict verdict) {
     return switch (verdict) {
-      case PASS -> "The gate is open: every rule that was asked for passed.";
+      case PASS -> "The gate is open.";
       case FAIL -> "The gate is closed: this build has a failure.";
       case UNKNOWN -> "The gate is closed: the results do not show that every rule is met.";
     };

@@ -26,7 +26,7 @@ import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.suite.AcceptedDifferences;
 import org.ordeal.suite.ConformanceSession;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.gate.Gate;
+import org.ordeal.suite.policy.Policy;
 import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -176,7 +176,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     if (name == null) {
       return new ConformanceReport("", "", "", 0, List.of(), List.of());
     }
-    if (!Gate.isSystem(name)) {
+    if (!Policy.isSystem(name)) {
       return Documents.read(Path.of(name, ConformanceReport.FILE), ConformanceReport.class);
     }
     if (nameServer != null) {

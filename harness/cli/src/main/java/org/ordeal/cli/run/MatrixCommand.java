@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.SummaryOutput;
@@ -14,6 +17,7 @@ import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
 import org.ordeal.cli.options.BuildOptions;
 import org.ordeal.cli.options.LikeOption;
+import org.ordeal.cli.options.PolicyFiles;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
@@ -29,14 +33,18 @@ import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.run.Invocation;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.gate.Gate;
-import org.ordeal.suite.gate.Gate.GateResult;
-import org.ordeal.suite.gate.Policy;
 import org.ordeal.suite.matrix.MatrixCell;
 import org.ordeal.suite.matrix.MatrixSpecs;
+import org.ordeal.suite.matrix.MatrixSpecs.MatrixPolicy;
+import org.ordeal.suite.policy.Policy;
+import org.ordeal.suite.release.GateEnvironment;
+import org.ordeal.suite.release.GateReport;
+import org.ordeal.suite.release.GateRequest;
+import org.ordeal.suite.release.GateRequest.ResultPlaces;
+import org.ordeal.suite.release.ReleaseGate;
+import org.ordeal.suite.release.ReleaseGate.Persistence;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -136,6 +144,12 @@ public final class MatrixCommand extends Subcommand {
               + " have, the worst outcome counts.")
   private List<Path> merge = List.of();
 
+  @Option(
+      names = "--dry-run",
+      description =
+          "Print the clusters, settings, faults and expected minutes of the missing runs, and start nothing.")
+  private boolean dryRun;
+
   @Mixin private ShardOptions kubernetes;
 
   @Option(names = "--json", description = "Print the results as one JSON object, as the gate does.")
@@ -146,7 +160,7 @@ public final class MatrixCommand extends Subcommand {
     Path directory = store.directory(MATRIX);
     Console console = Console.of(spec, json || kubernetes.prints());
     SummaryOutput output = new SummaryOutput(console, directory, null);
-    return kubernetes.prints()
+    return dryRun || kubernetes.prints()
         ? execute(directory, console, output)
         : output.around(() -> execute(directory, console, output));
   }
@@ -154,7 +168,10 @@ public final class MatrixCommand extends Subcommand {
   private int execute(Path directory, Console console, SummaryOutput output) {
     boolean asJob = kubernetes.asked();
     if (!merge.isEmpty()) {
-      return print(merged(), output).number();
+      if (dryRun) {
+        throw new UsageException("--merge runs nothing, so it has no --dry-run.");
+      }
+      return print(merged(directory), output).number();
     }
     if (seeds < 1) {
       throw new UsageException("--seeds must be at least 1.");
@@ -176,34 +193,52 @@ public final class MatrixCommand extends Subcommand {
     if (kubernetes.prints()) { // It writes no file, and so no policy.
       return kubernetes.run(console, podWork(directory), _ -> ExitCode.INCONCLUSIVE);
     }
-    Testbed testbed = output.testbed();
-    Policy policy =
+    // Clusters that run side by side would distort each other's times.
+    Testbed testbed = common.cluster().simulated() ? output.wholeMachine() : output.testbed();
+    MatrixPolicy planned =
         new MatrixSpecs(common, build.hardened, !like.files.isEmpty())
-            .write(
-                directory,
+            .plan(
                 cells(),
                 seeds,
                 () -> Systems.outline(build.system).orElseGet(() -> testbed.system(common)));
-    Gate gate = new Gate(new Gate.Named(build.system, null, _ -> testbed.system(common).digest()));
-    Supplier<GateResult> measured = () -> gate.measure(policy, List.of(directory));
+    Supplier<ReleaseGate> measured =
+        () -> {
+          List<Path> stored = Stream.of(directory).filter(ReleaseGate::hasResults).toList();
+          // A digest only finds stored runs, so a preview without any needs no download.
+          return gate(
+              planned.policy(),
+              build.system,
+              stored,
+              directory,
+              name ->
+                  dryRun && stored.isEmpty()
+                      ? Documents.digest(name)
+                      : testbed.system(common).digest());
+        };
+    if (dryRun) {
+      measured.get().preview(testbed).forEach(console::summary);
+      planned.policy().omitted().forEach(cell -> console.summary("Left out: " + cell));
+      return ExitCode.PASS.number();
+    }
+    planned.write(directory);
     if (asJob) {
-      return inPods(directory, console, output, measured);
+      return inPods(directory, console, output, () -> measured.get().report());
     }
     return output.run(
-        measured,
-        GateResult::lacking,
+        measured.get(),
+        Persistence.KEEP_GOING,
         share,
         testbed,
-        new Invocation(commandLine(), directory.resolve("runs")),
-        decision -> {
-          ExitCode code = print(decision, output);
+        commandLine(),
+        report -> {
+          ExitCode code = print(report, output);
           // A shard lacks the runs of the others, so only the merge can tell unknown from pass.
           return share.of() > 1 && code == ExitCode.INCONCLUSIVE ? ExitCode.PASS : code;
         });
   }
 
   /** Judges the runs of all shards where they are, by the policy that they share. */
-  private GateResult merged() {
+  private GateReport merged(Path directory) {
     List<Path> shards = merge.stream().map(MatrixCommand::matrixIn).toList();
     Path policy = shards.getFirst().resolve(MatrixSpecs.POLICY);
     for (Path folder : shards) {
@@ -219,7 +254,20 @@ public final class MatrixCommand extends Subcommand {
             "%s is no directory of a matrix: it has no readable policy.yaml.".formatted(folder), e);
       }
     }
-    return new Gate(new Gate.Named(null, null, _ -> "")).measure(Policy.read(policy), shards);
+    List<Path> stored = shards.stream().filter(ReleaseGate::hasResults).toList();
+    return gate(Policy.read(policy), null, stored, directory, _ -> "").report();
+  }
+
+  private static ReleaseGate gate(
+      Policy policy,
+      @Nullable String system,
+      List<Path> stored,
+      Path directory,
+      UnaryOperator<String> digests) {
+    return new ReleaseGate(
+        new GateRequest(
+            policy, policy.rules(), system, null, new ResultPlaces(stored, directory, true)),
+        GateEnvironment.of(digests, PolicyFiles::read));
   }
 
   private PodWork podWork(Path directory) {
@@ -231,7 +279,7 @@ public final class MatrixCommand extends Subcommand {
   }
 
   private int inPods(
-      Path directory, Console console, SummaryOutput output, Supplier<GateResult> measured) {
+      Path directory, Console console, SummaryOutput output, Supplier<GateReport> measured) {
     // Only runs of this build count, so the share of a failed pod shows as not run.
     return kubernetes.run(
         console,
@@ -241,9 +289,9 @@ public final class MatrixCommand extends Subcommand {
                 shards, print(measured.get(), output), console.interruption().asked()));
   }
 
-  private ExitCode print(GateResult decision, SummaryOutput output) {
+  private ExitCode print(GateReport decision, SummaryOutput output) {
     if (json) {
-      out().println(Documents.tree(decision));
+      out().println(Documents.tree(decision.json()));
     }
     return output.print(decision.summary(MatrixCommand::headline));
   }

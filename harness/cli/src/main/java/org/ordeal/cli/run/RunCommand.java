@@ -138,6 +138,6 @@ public final class RunCommand extends Subcommand {
     List<Job<RunOutcome>> job = List.of(Job.ofRun("", spec, invocation, JobOutcome::run));
     return console.interruptible(
         "The run was interrupted.",
-        () -> console.outcome(new Campaign<RunOutcome>(testbed, _ -> true).run(job).getFirst()));
+        () -> console.outcome(new Campaign<RunOutcome>(testbed).run(job).getFirst()));
   }
 }

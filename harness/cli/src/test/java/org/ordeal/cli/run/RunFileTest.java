@@ -68,7 +68,7 @@ class RunFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"exploration.json", "conformance.json", "run.json"})
   void shouldNameACorruptFileOfAStore(String name) throws IOException {
-    Path policy = Files.writeString(directory.resolve("policy.yaml"), "promises: [{}]");
+    Path policy = Files.writeString(directory.resolve("policy.yaml"), "guarantees: [{}]");
     Path folder = directory.resolve("runs/x");
     Files.createDirectories(folder);
     for (String text :

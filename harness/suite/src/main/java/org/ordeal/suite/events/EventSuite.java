@@ -162,7 +162,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     }
     String ended = "The cluster did not get as far as its first event.";
     try {
-      new Campaign<EventResult>(testbed, _ -> true)
+      new Campaign<EventResult>(testbed)
           .sharingClusters(jobs.size(), (_, next) -> !erasesAll(next))
           .run(
               _ ->

@@ -142,7 +142,7 @@ public final class VariantComparison {
 
   /** The events of one variant and seed are the rounds of one cluster. */
   private Campaign<Object> campaign() {
-    return new Campaign<Object>(testbed, _ -> true)
+    return new Campaign<Object>(testbed)
         .sharingClusters(
             events.size(), (one, next) -> one.request().seed() == next.request().seed());
   }

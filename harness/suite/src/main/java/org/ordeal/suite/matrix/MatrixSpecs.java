@@ -34,7 +34,7 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Timetable;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.gate.Policy;
+import org.ordeal.suite.policy.Policy;
 import org.yaml.snakeyaml.Yaml;
 
 /**
@@ -49,18 +49,15 @@ public record MatrixSpecs(RunSpec common, boolean hardened, boolean ownCluster) 
   public static final String POLICY = "policy.yaml";
 
   /**
-   * Writes a policy with a scenario for each cell, and the specifications that it names. A cell
+   * Returns a policy with a scenario for each cell, and the specifications that it names. A cell
    * that may lose messages must lose some: otherwise nothing shows that its faults were strong
    * enough.
    *
    * @param seeds runs of each cell, at least 1
    * @param system is asked once the first cell is planned
-   * @return that policy, with the secrets that the files do not have
-   * @throws UsageException for an unknown name, or if the system can have no cell; nothing is
-   *     written then
+   * @throws UsageException for an unknown name, or if the system can have no cell
    */
-  public Policy write(
-      Path directory, List<MatrixCell> cells, int seeds, Supplier<SystemUnderTest> system) {
+  public MatrixPolicy plan(List<MatrixCell> cells, int seeds, Supplier<SystemUnderTest> system) {
     Map<String, RunSpec> files = new HashMap<>();
     List<Object> rules = new ArrayList<>();
     Set<String> omitted = new LinkedHashSet<>();
@@ -82,10 +79,25 @@ public record MatrixSpecs(RunSpec common, boolean hardened, boolean ownCluster) 
     policy.put("scenarios", rules);
     policy.put("notes", Stream.of(NoteKind.values()).map(NoteKind::label).toList());
     policy.put("omitted", List.copyOf(omitted));
-    String text = new Yaml().dump(policy);
-    files.forEach((name, spec) -> SpecFile.write(directory.resolve(name), spec));
-    Documents.saveText(directory.resolve(POLICY), text);
-    return Policy.parse(POLICY, text, name -> Objects.requireNonNull(files.get(name)));
+    return new MatrixPolicy(new Yaml().dump(policy), files);
+  }
+
+  /**
+   * The policy of a matrix.
+   *
+   * @param specs by the names that the text gives them
+   */
+  public record MatrixPolicy(String text, Map<String, RunSpec> specs) {
+
+    /** Returns the rules, with the secrets that the files do not have. */
+    public Policy policy() {
+      return Policy.parse(POLICY, text, name -> Objects.requireNonNull(specs.get(name)));
+    }
+
+    public void write(Path directory) {
+      specs.forEach((name, spec) -> SpecFile.write(directory.resolve(name), spec));
+      Documents.saveText(directory.resolve(POLICY), text);
+    }
   }
 
   /** Returns the entry of a cell in the policy, and adds the files that it names. */

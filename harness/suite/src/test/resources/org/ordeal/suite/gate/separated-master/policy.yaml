@@ -1,4 +1,2 @@
-promises:
-  - {faults: [cut-off-ahead], tolerate: [known]}
-known:
-  - {finding: separated-master, messages: 200}
+guarantees:
+  - {faults: [cut-off-ahead]}

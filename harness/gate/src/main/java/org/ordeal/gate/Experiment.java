@@ -1,0 +1,132 @@
+package org.ordeal.gate;
+
+import static java.util.stream.Collectors.toSet;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.ordeal.gate.GatePlan.BaselineSource;
+import org.ordeal.gate.TrialKind.Repetition;
+import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.gate.TryRequest.Purpose;
+
+/**
+ * Attributes the symptoms of a candidate, and chooses the tries that would tell more. For one
+ * decision and one thread.
+ */
+final class Experiment {
+
+  /** Tries of a shorter kind, after which a symptom is taken to need its whole scenario. */
+  private static final int SHORTER_TRIES = 3;
+
+  /** Tries that a baseline must make beside the candidate before real time may be compared. */
+  private static final int CONTROL_TRIES = 2;
+
+  /** Tries that may fail to reach a fault, beyond those that reached it. */
+  private static final int SPARE_TRIES = 3;
+
+  /**
+   * The state of the experiment on one symptom.
+   *
+   * @param next the tries to make; none if it is decided, or cannot go on
+   */
+  record Inquiry(
+      Attribution attribution, Samples candidate, Samples baseline, List<TryRequest> next) {}
+
+  private final GatePlan plan;
+  private final BuildTries candidate;
+  private final BuildTries baseline;
+  private final BuildComparison comparison;
+
+  Experiment(GatePlan plan, BuildTries candidate, BuildTries baseline, int symptoms) {
+    this.plan = plan;
+    this.candidate = candidate;
+    this.baseline = baseline;
+    comparison = new BuildComparison(symptoms);
+  }
+
+  Inquiry examine(String kind, Symptom symptom) {
+    Samples own = Samples.of(candidate.of(kind), symptom);
+    Samples earlier = Samples.of(baseline.of(kind), symptom);
+    String shorter = plan.kind(kind).shorter().get(symptom.fault());
+    Samples alone = Samples.of(shorter == null ? List.of() : candidate.of(shorter), symptom);
+    Attribution attribution =
+        comparison.attribute(own, earlier, alone.hits() > 0 ? 0 : alone.size());
+    if (attribution.isWorse()) {
+      return controlled(kind, symptom, new Inquiry(attribution, own, earlier, List.of()));
+    }
+    if (attribution != Attribution.NEEDS_TRIALS) {
+      return new Inquiry(attribution, own, earlier, List.of());
+    }
+    // One try of the whole scenario on the baseline may settle all of its symptoms at once.
+    List<TryRequest> first =
+        baseline.used(kind) == 0 ? next(BuildRole.BASELINE, kind, symptom) : List.of();
+    if (!first.isEmpty()) {
+      return new Inquiry(attribution, own, earlier, first);
+    }
+    if (shorter != null && plan.baseline() == BaselineSource.RUNNABLE) {
+      if (alone.hits() > 0) {
+        return examine(shorter, symptom);
+      }
+      if (own.hits() == 1 && candidate.used(shorter) < SHORTER_TRIES) {
+        return new Inquiry(attribution, own, earlier, next(BuildRole.CANDIDATE, shorter, symptom));
+      }
+    }
+    return new Inquiry(
+        attribution, own, earlier, next(BuildComparison.nextTurn(own, earlier), kind, symptom));
+  }
+
+  /**
+   * Stored tries of the baseline may be of a quiet machine, and the candidate's of a busy one. So a
+   * regression in real time stands only if the baseline behaves better on the same machine.
+   */
+  private Inquiry controlled(String kind, Symptom symptom, Inquiry worse) {
+    if (plan.baseline() != BaselineSource.RUNNABLE
+        || plan.kind(kind).repetition() != Repetition.TIMED) {
+      return worse;
+    }
+    Instant since = candidate.of(kind).getFirst().id().start();
+    Samples controls =
+        Samples.of(
+            baseline.of(kind).stream().filter(one -> one.id().start().isAfter(since)).toList(),
+            symptom);
+    if (controls.size() < CONTROL_TRIES) {
+      List<TryRequest> next = next(BuildRole.BASELINE, kind, symptom);
+      return next.isEmpty()
+          ? worse
+          : new Inquiry(Attribution.NEEDS_TRIALS, worse.candidate, worse.baseline, next);
+    }
+    boolean alike =
+        controls.hits() == controls.size()
+            && comparison.attribute(worse.candidate, controls, 0) == Attribution.INHERITED;
+    return alike ? new Inquiry(Attribution.INHERITED, worse.candidate, controls, List.of()) : worse;
+  }
+
+  private List<TryRequest> next(BuildRole role, String kind, Symptom symptom) {
+    BuildTries tries = role == BuildRole.CANDIDATE ? candidate : baseline;
+    int samples = Samples.of(tries.of(kind), symptom).size();
+    if (plan.kind(kind).repetition() == Repetition.IMPOSSIBLE
+        || (role == BuildRole.BASELINE && plan.baseline() != BaselineSource.RUNNABLE)
+        || tries.used(kind) >= 2L * samples + SPARE_TRIES) {
+      return List.of();
+    }
+    TryRequest request = tries.request(kind, 1, Purpose.COMPARISON).getFirst();
+    OptionalLong seed = role == BuildRole.BASELINE ? failingSeed(kind) : OptionalLong.empty();
+    return List.of(new TryRequest(role, kind, request.number(), seed, Purpose.COMPARISON));
+  }
+
+  /**
+   * Returns a seed with which the candidate failed, and which the baseline has not had. Its
+   * interleavings do not carry over to another build, but its faults and load do.
+   */
+  private OptionalLong failingSeed(String kind) {
+    Set<Long> tried =
+        baseline.withReplays(kind).stream().map(one -> one.id().seed()).collect(toSet());
+    return candidate.of(kind).stream()
+        .filter(one -> !one.occurrences().isEmpty())
+        .mapToLong(one -> one.id().seed())
+        .filter(seed -> !tried.contains(seed))
+        .findFirst();
+  }
+}

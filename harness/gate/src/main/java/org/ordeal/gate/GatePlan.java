@@ -1,0 +1,40 @@
+package org.ordeal.gate;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The question that a gate is asked about one build. Immutable.
+ *
+ * @param kinds by id; it has the kind of every try of the candidate that is not damaged
+ * @param demands in the order in which to meet them
+ * @param today the day on which the gate decides
+ */
+public record GatePlan(
+    Map<String, TrialKind> kinds,
+    List<Demand> demands,
+    List<Acceptance> acceptances,
+    LocalDate today,
+    BaselineSource baseline) {
+
+  /** The tries that the gate can get of the baseline. */
+  public enum BaselineSource {
+    NONE,
+    /** Only those that are stored. */
+    STORED,
+    /** Any. */
+    RUNNABLE
+  }
+
+  public GatePlan {
+    kinds = Map.copyOf(kinds);
+    demands = List.copyOf(demands);
+    acceptances = List.copyOf(acceptances);
+  }
+
+  TrialKind kind(String id) {
+    return Objects.requireNonNull(kinds.get(id), id);
+  }
+}

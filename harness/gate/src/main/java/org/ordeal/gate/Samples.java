@@ -1,0 +1,50 @@
+package org.ordeal.gate;
+
+import com.google.common.math.Quantiles;
+import java.util.List;
+
+/**
+ * The amounts of one symptom in the tries of one kind and build. Immutable.
+ *
+ * @param amounts in the order of the tries; 0 for a try without the symptom
+ */
+public record Samples(List<Long> amounts) {
+
+  public Samples {
+    amounts = List.copyOf(amounts);
+  }
+
+  static Samples of(List<TryResult> tries, Symptom symptom) {
+    return new Samples(
+        tries.stream()
+            .filter(one -> one.isSampleOf(symptom))
+            .map(one -> one.amount(symptom))
+            .toList());
+  }
+
+  public int size() {
+    return amounts.size();
+  }
+
+  /** Returns the number of tries that show the symptom. */
+  public int hits() {
+    return (int) amounts.stream().filter(amount -> amount > 0).count();
+  }
+
+  /** Returns the median amount of the tries that show the symptom; 0 if none does. */
+  public double median() {
+    return hits() == 0
+        ? 0
+        : Quantiles.median().compute(amounts.stream().filter(amount -> amount > 0).toList());
+  }
+
+  /** Returns the same tries, in which only an amount above a limit counts. */
+  Samples above(double limit) {
+    return new Samples(amounts.stream().map(amount -> amount > limit ? amount : 0).toList());
+  }
+
+  /** Returns the number of tries from the first that shows the symptom on. */
+  int sinceFirstHit() {
+    return (int) amounts.stream().dropWhile(amount -> amount == 0).count();
+  }
+}

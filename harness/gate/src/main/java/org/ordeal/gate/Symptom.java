@@ -1,0 +1,14 @@
+package org.ordeal.gate;
+
+/**
+ * The facts by which two failures of one {@link TrialKind} are the same. Times, nodes, queues and
+ * amounts are chance, and are no part of it.
+ *
+ * @param fault as the policy names it; {@link #NO_FAULT} if no fault explains the symptom
+ * @param anomaly the name of an anomaly, such as {@code lost}
+ * @param detail the feature or part that it hit; may be empty
+ */
+public record Symptom(String fault, String anomaly, String detail, LossPlace place, Harm harm) {
+
+  public static final String NO_FAULT = "none";
+}

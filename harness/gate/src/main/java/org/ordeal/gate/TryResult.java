@@ -1,0 +1,101 @@
+package org.ordeal.gate;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ordeal.history.text.Labeled;
+
+/**
+ * All that the gate knows of one try: one cluster, one exploration of crash images, or one
+ * comparison of answers. Immutable.
+ *
+ * @param problem a sentence on a try that is not complete; otherwise empty
+ * @param history the checksum of the history of a simulated try; otherwise empty
+ */
+public record TryResult(
+    TryId id,
+    TryState state,
+    String problem,
+    String history,
+    List<FaultTrials> faults,
+    List<Occurrence> occurrences) {
+
+  /**
+   * The identity of a try.
+   *
+   * @param kind the id of its {@link TrialKind}
+   * @param cluster its topology and flush mode
+   * @param number among the tries of its kind and build, from 0; -1 if the gate did not plan it
+   * @param startedAt in ISO 8601
+   * @param directory of its evidence
+   */
+  public record TryId(
+      String kind, String cluster, int number, long seed, String startedAt, String directory) {
+
+    public TryId in(Path other) {
+      return new TryId(kind, cluster, number, seed, startedAt, other.toString());
+    }
+
+    Instant start() {
+      return Instant.parse(startedAt);
+    }
+  }
+
+  /**
+   * The end of a try. Symptoms count in every state, but only a complete try shows their absence.
+   */
+  public enum TryState implements Labeled {
+    COMPLETE,
+    /** The harness did not test what it had planned. Only a few such tries are repeated. */
+    SPOILED,
+    /** The user or a failure of the machine ended it. */
+    ABORTED,
+    /** Its evidence is missing, cut, changed or unreadable. No other try replaces it. */
+    DAMAGED
+  }
+
+  public TryResult {
+    faults = List.copyOf(faults);
+    occurrences = List.copyOf(occurrences);
+  }
+
+  /** Returns a try that shows nothing. */
+  public static TryResult empty(TryId id, TryState state, String problem) {
+    return new TryResult(id, state, problem, "", List.of(), List.of());
+  }
+
+  public TryResult with(TryId other) {
+    return new TryResult(other, state, problem, history, faults, occurrences);
+  }
+
+  /** Returns the amount of a symptom; 0 if the try does not show it. */
+  long amount(Symptom symptom) {
+    return occurrences.stream()
+        .filter(one -> one.symptom().equals(symptom))
+        .mapToLong(Occurrence::amount)
+        .sum();
+  }
+
+  /** Returns the number of messages that it lost as its settings permit. */
+  public long permittedLosses() {
+    return occurrences.stream()
+        .filter(one -> one.symptom().harm() == Harm.PERMITTED_LOSS)
+        .mapToLong(Occurrence::amount)
+        .sum();
+  }
+
+  /** Returns whether the try tells if a symptom occurs. */
+  boolean isSampleOf(Symptom symptom) {
+    return amount(symptom) > 0
+        || (state == TryState.COMPLETE
+            && (symptom.fault().equals(Symptom.NO_FAULT)
+                || trialsOf(symptom.fault()).findAny().isPresent()));
+  }
+
+  /** Returns its trials of a fault; none unless the try is complete. */
+  public Stream<FaultTrials> trialsOf(String fault) {
+    return faults.stream()
+        .filter(one -> state == TryState.COMPLETE && one.count() > 0 && one.fault().equals(fault));
+  }
+}

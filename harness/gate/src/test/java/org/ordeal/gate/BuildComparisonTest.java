@@ -1,0 +1,102 @@
+package org.ordeal.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.gate.FakeGate.FakeBuild;
+import org.ordeal.gate.TrialKind.Repetition;
+
+/** Measures false closings and power on made-up rates. docs/how-to/policy.md quotes the output. */
+class BuildComparisonTest {
+
+  private static final int GATES = Integer.getInteger("ordeal.gates", 100);
+  private static final int KINDS = 10;
+
+  /** Each kind has a defect that always shows, a common one, an occasional one and a rare one. */
+  private static final double[] RATES = {1, 0.5, 0.1, 0.02};
+
+  private static long noisy(double median, Random random) {
+    return Math.round(median * Math.exp(0.7 * random.nextGaussian()));
+  }
+
+  private static List<Occurrence> inherited(String kind, Random random) {
+    List<Occurrence> shown = new ArrayList<>();
+    for (double rate : RATES) {
+      if (random.nextDouble() < rate) {
+        shown.add(FakeGate.shown("rate " + rate, Harm.PLAIN_LOSS, noisy(40, random)));
+      }
+    }
+    return shown;
+  }
+
+  private static double closedShare(String title, int storedTries, FakeBuild candidate) {
+    int closed = 0;
+    long tries = 0;
+    for (int seed = 0; seed < GATES; seed++) {
+      FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
+      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 3));
+      gate.stored(BuildComparisonTest::inherited, storedTries);
+      closed += gate.play(candidate, BuildComparisonTest::inherited).open() ? 0 : 1;
+      tries += gate.candidate.size() + gate.baseline.size() - (long) KINDS * storedTries;
+    }
+    System.out.printf(
+        "%s, %d stored tries: %d of %d gates closed, after %d tries on average%n",
+        title, storedTries, closed, GATES, tries / GATES);
+    return (double) closed / GATES;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20})
+  void shouldSeldomCloseForEqualBuildsWithFortyDefects(int storedTries) {
+    assertThat(closedShare("equal builds", storedTries, BuildComparisonTest::inherited))
+        .isLessThanOrEqualTo(0.05);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.0, 1.0", "0.5, 0.75", "0.25, 0.15"})
+  void shouldFindANewSymptomAmongTheInheritedOnes(double rate, double power) {
+    FakeBuild worse =
+        (kind, random) -> {
+          List<Occurrence> shown = inherited(kind, random);
+          if (kind.equals("kind 3") && random.nextDouble() < rate) {
+            shown.add(FakeGate.shown("new", Harm.VIOLATION, 1));
+          }
+          return shown;
+        };
+
+    assertThat(closedShare("a new symptom at the rate " + rate, 20, worse))
+        .isGreaterThanOrEqualTo(power);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20})
+  void shouldFindAnInheritedLossThatIsTenTimesLarger(int storedTries) {
+    FakeBuild worse =
+        (kind, random) -> {
+          List<Occurrence> shown = inherited(kind, random);
+          if (kind.equals("kind 3")) {
+            shown.set(0, new Occurrence(shown.getFirst().symptom(), noisy(400, random), ""));
+          }
+          return shown;
+        };
+
+    assertThat(closedShare("ten times the loss", storedTries, worse)).isGreaterThanOrEqualTo(0.9);
+  }
+
+  @Test
+  void shouldTakeOneMessageMoreForNoise() {
+    Samples more = new Samples(List.of(406L));
+    Samples fewer = new Samples(List.of(405L));
+
+    assertThat(new BuildComparison(1).attribute(more, fewer, 0)).isEqualTo(Attribution.INHERITED);
+    assertThat(new BuildComparison(1).attribute(fewer, more, 0)).isEqualTo(Attribution.INHERITED);
+  }
+}

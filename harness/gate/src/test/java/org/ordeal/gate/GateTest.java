@@ -1,0 +1,203 @@
+package org.ordeal.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.gate.FakeGate.FakeBuild;
+import org.ordeal.gate.GateDecision.DecidedRow;
+import org.ordeal.gate.GatePlan.BaselineSource;
+import org.ordeal.gate.TrialKind.Repetition;
+import org.ordeal.gate.TryResult.TryState;
+
+class GateTest {
+
+  private static final FakeBuild SOUND = (_, _) -> List.of();
+  private static final FakeBuild LOSING = always(Harm.PLAIN_LOSS, 20);
+
+  private final FakeGate gate = new FakeGate(1).rule("real", Repetition.TIMED, 1);
+
+  private static FakeBuild always(Harm harm, long amount) {
+    return (_, _) -> List.of(FakeGate.shown("lost", harm, amount));
+  }
+
+  private static FakeBuild once(Harm harm) {
+    AtomicInteger tries = new AtomicInteger();
+    return (kind, random) ->
+        (tries.getAndIncrement() == 0 ? always(harm, 1) : SOUND).run(kind, random);
+  }
+
+  private static Standing standing(GateDecision decision) {
+    return decision.rows().getFirst().standing();
+  }
+
+  @Test
+  void shouldStayClosedUntilTheTrialsAreMade() {
+    assertThat(standing(gate.decide())).isEqualTo(Standing.NOT_RUN);
+    assertThat(gate.decide().open()).isFalse();
+    assertThat(gate.play(SOUND, SOUND).open()).isTrue();
+    assertThat(gate.baseline).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PLAIN_LOSS, BROKEN",
+    "VIOLATION, BROKEN",
+    "PERMITTED_LOSS, BROKEN",
+    "RISK, UNDECIDED",
+    "GAP, UNDECIDED",
+    "BEHAVIOUR, KEPT"
+  })
+  void shouldCloseForEverySymptomWithoutABaseline(Harm harm, Standing standing) {
+    gate.source = BaselineSource.NONE;
+    gate.play(once(harm), SOUND);
+    gate.candidate.add(gate.result("real", 1, 7, TryState.COMPLETE, List.of()));
+
+    assertThat(standing(gate.decide())).isEqualTo(standing);
+  }
+
+  @Test
+  void shouldOpenForAnInheritedLossAndNeverCallItKept() {
+    GateDecision decision = gate.play(LOSING, LOSING);
+
+    assertThat(decision.open()).isTrue();
+    assertThat(standing(decision)).isEqualTo(Standing.INHERITED);
+    assertThat(gate.baseline)
+        .singleElement()
+        .matches(one -> one.id().seed() == gate.candidate.getFirst().id().seed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PLAIN_LOSS", "GAP", "BEHAVIOUR"})
+  void shouldCloseForASymptomThatRecursAndThatTheBaselineLacks(Harm harm) {
+    GateDecision decision = gate.play(always(harm, 1), SOUND);
+
+    assertThat(standing(decision)).isEqualTo(Standing.BROKEN);
+    assertThat(gate.candidate.size() + gate.baseline.size()).isLessThan(10);
+  }
+
+  @Test
+  void shouldCloseForAnInheritedLossThatHasGrown() {
+    GateDecision decision = gate.play(always(Harm.PLAIN_LOSS, 200), LOSING);
+
+    assertThat(decision.rows().getFirst().findings().getFirst().attribution())
+        .isEqualTo(Attribution.LARGER);
+    assertThat(decision.open()).isFalse();
+  }
+
+  @Test
+  void shouldOpenForARareSymptomUnlessItIsTheFirstLossOfItsCluster() {
+    assertThat(standing(gate.play(once(Harm.VIOLATION), SOUND))).isEqualTo(Standing.RARE);
+    assertThat(gate.candidate).hasSize(6);
+
+    FakeGate loss = new FakeGate(1).rule("real", Repetition.TIMED, 1);
+    assertThat(standing(loss.play(once(Harm.PLAIN_LOSS), SOUND))).isEqualTo(Standing.BROKEN);
+
+    loss.kinds.put("other", new TrialKind("other", Repetition.TIMED, Map.of()));
+    loss.baseline.add(loss.result("other", 0, 1, TryState.COMPLETE, LOSING.run("", new Random(1))));
+    assertThat(standing(loss.decide())).isEqualTo(Standing.RARE);
+  }
+
+  @Test
+  void shouldNotBlameTheCandidateForABusyMachine() {
+    gate.stored(SOUND, 40);
+
+    assertThat(standing(gate.play(LOSING, LOSING))).isEqualTo(Standing.INHERITED);
+  }
+
+  @Test
+  void shouldStayClosedIfAStoredBaselineCannotAnswer() {
+    gate.source = BaselineSource.STORED;
+
+    assertThat(standing(gate.play(LOSING, LOSING))).isEqualTo(Standing.UNDECIDED);
+    assertThat(gate.baseline).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldRepeatAFaultAloneIfItsSymptomAllowsThat(boolean needsWholeScenario) {
+    gate.kinds.put("alone", new TrialKind("alone", Repetition.TIMED, Map.of()));
+    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
+    FakeBuild worse =
+        (kind, random) ->
+            (needsWholeScenario && kind.equals("alone") ? SOUND : LOSING).run(kind, random);
+
+    assertThat(standing(gate.play(worse, SOUND))).isEqualTo(Standing.BROKEN);
+    assertThat(gate.candidate.stream().filter(one -> one.id().kind().equals("real")).count() > 1)
+        .isEqualTo(needsWholeScenario);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', kill, lost, 2027-01-05, ACCEPTED",
+    "real, kill, lost, 2027-01-05, ACCEPTED",
+    "'', kill, lost, 2027-01-04, BROKEN",
+    "'', pause, lost, 2027-01-05, BROKEN",
+    "'', kill, skipped, 2027-01-05, BROKEN",
+    "other, kill, lost, 2027-01-05, BROKEN"
+  })
+  void shouldAcceptOneAnomalyOfOneFaultUntilADay(
+      String rule, String fault, String anomaly, LocalDate until, Standing standing) {
+    gate.source = BaselineSource.NONE;
+    gate.acceptances.add(new Acceptance(rule, fault, anomaly, "examined", until));
+
+    assertThat(standing(gate.play(LOSING, SOUND))).isEqualTo(standing);
+  }
+
+  @Test
+  void shouldLetNoPassHideADamagedTry() {
+    gate.play(SOUND, SOUND);
+    gate.candidate.add(gate.result("real", 1, 3, TryState.DAMAGED, List.of()));
+
+    assertThat(gate.decide().open()).isFalse();
+  }
+
+  @Test
+  void shouldRepeatAbortedTriesButOnlyAFewSpoiledOnes() {
+    IntStream.range(0, 9)
+        .forEach(i -> gate.candidate.add(gate.result("real", i, i, TryState.ABORTED, List.of())));
+    assertThat(gate.decide().requests()).hasSize(1);
+
+    IntStream.range(9, 13)
+        .forEach(i -> gate.candidate.add(gate.result("real", i, i, TryState.SPOILED, List.of())));
+    assertThat(gate.decide().requests()).isEmpty();
+    assertThat(standing(gate.decide())).isEqualTo(Standing.UNDECIDED);
+  }
+
+  @Test
+  void shouldCloseForAFailureThatNoRuleIsAbout() {
+    gate.source = BaselineSource.NONE;
+    gate.play(SOUND, SOUND);
+    gate.kinds.put("by hand", new TrialKind("by hand", Repetition.TIMED, Map.of()));
+    gate.candidate.add(
+        gate.result("by hand", -1, 1, TryState.ABORTED, LOSING.run("", new Random(1))));
+
+    assertThat(gate.decide().rows())
+        .extracting(DecidedRow::rule, DecidedRow::standing)
+        .contains(tuple(Gate.OTHER_RESULTS, Standing.BROKEN));
+  }
+
+  @Test
+  void shouldRunASimulatedSeedTwiceAndCloseIfItsHistoriesDiffer() {
+    FakeGate simulated = new FakeGate(1).rule("simulated", Repetition.EXACT, 3);
+    GateDecision decision = simulated.play(SOUND, SOUND);
+
+    assertThat(decision.open()).isTrue();
+    assertThat(simulated.candidate).hasSize(4);
+    assertThat(decision.rows().getFirst().trials()).isEqualTo(3);
+
+    TryResult replay = simulated.candidate.removeLast();
+    simulated.candidate.add(
+        new TryResult(replay.id(), replay.state(), "", "another", replay.faults(), List.of()));
+    assertThat(simulated.decide().open()).isFalse();
+  }
+}

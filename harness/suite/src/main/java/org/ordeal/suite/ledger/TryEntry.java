@@ -1,0 +1,29 @@
+package org.ordeal.suite.ledger;
+
+import org.jspecify.annotations.Nullable;
+import org.ordeal.gate.TryResult;
+import org.ordeal.gate.TryResult.TryId;
+
+/**
+ * One line of a {@link TryLedger}. A try has one line before it starts, and another when it has
+ * ended. Immutable.
+ *
+ * @param folder in which the try was told to store its result, relative to the ledger
+ * @param build the digest of the system
+ * @param end null before the try starts
+ */
+public record TryEntry(String folder, String system, String build, TryId id, @Nullable TryEnd end) {
+
+  /**
+   * The end of a try.
+   *
+   * @param seal the digest of the seal of its result; empty if there is none
+   * @param harness the digest of the build of Ordeal that has read the result
+   * @param result its directory is relative to the ledger
+   */
+  public record TryEnd(String seal, String harness, TryResult result) {}
+
+  public TryEntry ended(TryEnd with) {
+    return new TryEntry(folder, system, build, id, with);
+  }
+}

@@ -1,0 +1,409 @@
+package org.ordeal.suite.release;
+
+import static java.util.stream.Collectors.toSet;
+
+import com.google.common.base.Suppliers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.gate.Acceptance;
+import org.ordeal.gate.Demand;
+import org.ordeal.gate.Gate;
+import org.ordeal.gate.GateDecision;
+import org.ordeal.gate.GatePlan;
+import org.ordeal.gate.GatePlan.BaselineSource;
+import org.ordeal.gate.Harm;
+import org.ordeal.gate.Symptom;
+import org.ordeal.gate.TryRequest;
+import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.gate.TryResult;
+import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.history.Note.NoteKind;
+import org.ordeal.history.Results;
+import org.ordeal.history.holds.HoldTrial;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.RunFormat;
+import org.ordeal.model.store.Seal;
+import org.ordeal.reports.summary.SummaryRun;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.StoredTry;
+import org.ordeal.suite.ledger.StoredTry.Listed;
+import org.ordeal.suite.ledger.TryEntry;
+import org.ordeal.suite.ledger.TryEntry.TryEnd;
+import org.ordeal.suite.ledger.TryLedger;
+import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.policy.Policy.Tolerances;
+import org.ordeal.suite.trial.JudgedRuns;
+import org.ordeal.suite.trial.RunScenario;
+import org.ordeal.suite.trial.Scenario;
+import org.ordeal.suite.trial.Scenario.TryOrder;
+
+/** The plan and the tries of one build and its baseline. Thread-safe once it is loaded. */
+final class BuildGate {
+
+  /**
+   * The build that the candidate is compared with.
+   *
+   * @param source never {@code NONE}
+   */
+  record BaselineBuild(BuildName name, BaselineSource source) {}
+
+  final BuildName build;
+  final @Nullable BaselineBuild baseline;
+  final TrialPlan plan;
+  final JudgedRuns runs;
+
+  private final GateRequest request;
+  private final GateEnvironment environment;
+  private final List<TryResult> candidateTries = new CopyOnWriteArrayList<>();
+  private final List<TryResult> baselineTries = new CopyOnWriteArrayList<>();
+  private final Map<String, ShownRun> shown = new ConcurrentHashMap<>();
+  private final Supplier<GatePlan> gatePlan = Suppliers.memoize(this::gatePlan);
+
+  BuildGate(
+      BuildName build,
+      @Nullable BaselineBuild baseline,
+      TrialPlan plan,
+      GateRequest request,
+      GateEnvironment environment) {
+    this.build = build;
+    this.baseline = baseline;
+    this.plan = plan;
+    this.request = request;
+    this.environment = environment;
+    runs = new JudgedRuns(environment.judge());
+  }
+
+  /** Returns whether a try is of a build; by the name of its system if it has no digest. */
+  static boolean isOf(StoredTry stored, BuildName name) {
+    return name.digest().equals(stored.build())
+        && (!name.digest().isEmpty() || name.system().equals(stored.system()));
+  }
+
+  /**
+   * Reads the stored tries of both builds. A try whose build is not known may be the candidate's.
+   */
+  void load(List<StoredTry> stored) {
+    // The repetitions of an adopted result are listed under its kind, so that must be known first.
+    List<StoredTry> ordered =
+        stored.stream()
+            .sorted(
+                Comparator.comparing(
+                    one -> one.listed() != null && one.listed().entry().id().number() >= 0))
+            .toList();
+    Set<TryResult> seen = new HashSet<>();
+    for (StoredTry one : ordered) {
+      boolean candidate = one.build() == null || isOf(one, build);
+      if (candidate || (baseline != null && isOf(one, baseline.name))) {
+        read(one)
+            // A copy counts once, but a copy that is judged otherwise cannot hide behind its
+            // original.
+            .filter(
+                result ->
+                    result.state() == TryState.DAMAGED
+                        || seen.add(
+                            result.with(result.id().in(Path.of(String.valueOf(one.build()))))))
+            .ifPresent(
+                result -> {
+                  (candidate ? candidateTries : baselineTries).add(result);
+                  remember(one, result);
+                });
+      }
+    }
+  }
+
+  List<TryResult> tries(BuildRole role) {
+    return List.copyOf(role == BuildRole.CANDIDATE ? candidateTries : baselineTries);
+  }
+
+  private Optional<TryResult> read(StoredTry stored) {
+    Listed listed = stored.listed();
+    TryId id =
+        listed != null
+            ? listed.entry().id().in(stored.directory())
+            : new TryId(
+                "", "", -1, 0, stored.startedAt().toString(), stored.directory().toString());
+    TryEnd end = listed == null ? null : listed.entry().end();
+    Optional<String> damage = stored.verify();
+    if (damage.isPresent()) {
+      String known =
+          end == null || end.result().occurrences().isEmpty()
+              ? ""
+              : " It had shown: " + end.result().occurrences().getFirst().example();
+      return Optional.of(TryResult.empty(id, TryState.DAMAGED, damage.get() + known));
+    }
+    Optional<Scenario> planned = plan.find(id.kind()).filter(_ -> id.number() >= 0);
+    if (end != null && id.number() >= 0) {
+      boolean blank = end.seal().isEmpty() && end.result().occurrences().isEmpty();
+      if (blank || (planned.isPresent() && end.harness().equals(environment.harness().get()))) {
+        return Optional.of(end.result().with(id));
+      }
+    }
+    // Only a ledger can tell a try that was killed from one that has lost its seal.
+    boolean killed =
+        listed != null && id.number() >= 0 && !Files.exists(stored.directory().resolve(Seal.NAME));
+    try {
+      Optional<TryResult> result =
+          planned.isPresent()
+              ? Optional.of(planned.get().read(id, runs))
+              : plan.adopt(stored.directory(), request.places().onlyPlanned())
+                  .map(scenario -> readAdopted(scenario, id));
+      return result.map(
+          one ->
+              killed
+                  ? new TryResult(
+                      one.id(),
+                      TryState.ABORTED,
+                      "The try did not end.",
+                      "",
+                      List.of(),
+                      one.occurrences())
+                  : one);
+    } catch (UsageException unreadable) {
+      return Optional.of(
+          killed
+              ? TryResult.empty(id, TryState.ABORTED, "The try did not end.")
+              : TryResult.empty(id, TryState.DAMAGED, String.valueOf(unreadable.getMessage())));
+    }
+  }
+
+  private TryResult readAdopted(Scenario scenario, TryId found) {
+    Path directory = Path.of(found.directory());
+    long seed = scenario instanceof RunScenario ? runs.of(directory).info().seed() : 0;
+    TryId id =
+        new TryId(
+            scenario.id(), scenario.cluster(), -1, seed, found.startedAt(), found.directory());
+    TryResult result = scenario.read(id, runs);
+    boolean unsealed =
+        RunFormat.needsSeal(directory) && !Files.exists(directory.resolve(Seal.NAME));
+    return unsealed && result.state() == TryState.COMPLETE
+        ? new TryResult(
+            id, TryState.DAMAGED, "Its seal is gone.", "", List.of(), result.occurrences())
+        : result;
+  }
+
+  /**
+   * Lists a failure that another command has left in the store, so that it cannot be deleted
+   * unnoticed; and keeps a new reading of a listed try, so that the next gate need not judge it.
+   */
+  private void remember(StoredTry stored, TryResult result) {
+    Listed listed = stored.listed();
+    Path store = realStore();
+    if (result.state() == TryState.DAMAGED || !stored.directory().startsWith(store)) {
+      return;
+    }
+    if (listed == null) {
+      if (result.occurrences().stream()
+          .anyMatch(one -> one.symptom().harm().compareTo(Harm.VIOLATION) <= 0)) {
+        Path folder = store.relativize(stored.directory());
+        var entry =
+            new TryEntry(
+                folder.toString(),
+                stored.system(),
+                String.valueOf(stored.build()),
+                result.id().in(folder),
+                null);
+        end(new TryLedger(store), entry, result);
+      }
+    } else if (result.id().number() >= 0) {
+      TryEnd end = listed.entry().end();
+      // A try without an end may still be running in another process.
+      if (end != null && !end.harness().equals(environment.harness().get())) {
+        end(listed.ledger(), listed.entry(), result);
+      }
+    }
+  }
+
+  private void end(TryLedger ledger, TryEntry entry, TryResult result) {
+    Path directory = Path.of(result.id().directory());
+    TryResult portable = result.with(result.id().in(ledger.directory().relativize(directory)));
+    ledger.append(
+        entry.ended(
+            new TryEnd(StoredTry.sealOf(directory), environment.harness().get(), portable)));
+  }
+
+  private Path realStore() {
+    Path store = request.places().store();
+    try {
+      return store.toRealPath();
+    } catch (IOException absent) {
+      return store.toAbsolutePath().normalize();
+    }
+  }
+
+  private GatePlan gatePlan() {
+    BaselineSource source = baseline == null ? BaselineSource.NONE : baseline.source;
+    Tolerances tolerances = request.policy().tolerances();
+    List<Acceptance> accepted = new ArrayList<>(tolerances.accepted());
+    if (tolerances.notes().contains(NoteKind.NODE_ENDED)) {
+      for (String fault : List.of(Symptom.NO_FAULT, RunScenario.ANY_FAULT, HoldTrial.NAME)) {
+        accepted.add(
+            new Acceptance(
+                "",
+                fault,
+                NoteKind.NODE_ENDED.label(),
+                "it is among the policy's notes",
+                LocalDate.MAX));
+      }
+    }
+    return plan.forGate(accepted, environment.today(), source);
+  }
+
+  GateDecision decide() {
+    return Gate.decide(gatePlan.get(), tries(BuildRole.CANDIDATE), tries(BuildRole.BASELINE));
+  }
+
+  /** Returns the name of the first rule that has tries of a kind. */
+  String ruleOf(String kind) {
+    return gatePlan.get().demands().stream()
+        .filter(demand -> demand.kinds().contains(kind))
+        .map(Demand::rule)
+        .findFirst()
+        .orElse(Gate.OTHER_RESULTS);
+  }
+
+  /** Returns the kinds of all rows of a rule. */
+  Set<String> kindsOf(String rule) {
+    return gatePlan.get().demands().stream()
+        .filter(demand -> demand.rule().equals(rule))
+        .flatMap(demand -> demand.kinds().stream())
+        .collect(toSet());
+  }
+
+  /** Returns the candidate's runs that have a trial or a failure, for the figures of a summary. */
+  List<SummaryRun> summaryRuns() {
+    return shownRuns()
+        .map(one -> shown.computeIfAbsent(one.id().directory(), _ -> show(one)).run)
+        .toList();
+  }
+
+  /** Returns a sentence for each Toxiproxy server and JVM that these runs have recorded. */
+  List<String> tools() {
+    return shownRuns()
+        .flatMap(one -> shown.computeIfAbsent(one.id().directory(), _ -> show(one)).tools.stream())
+        .toList();
+  }
+
+  private Stream<TryResult> shownRuns() {
+    Set<String> histories = new HashSet<>();
+    return candidateTries.stream()
+        .filter(
+            one ->
+                one.state() == TryState.COMPLETE
+                    || (one.state() == TryState.SPOILED && !one.occurrences().isEmpty()))
+        .filter(one -> plan.find(one.id().kind()).orElse(null) instanceof RunScenario)
+        .filter(one -> one.history().isEmpty() || histories.add(one.history()));
+  }
+
+  private record ShownRun(SummaryRun run, List<String> tools) {}
+
+  private ShownRun show(TryResult one) {
+    RunDirectory directory = new RunDirectory(Path.of(one.id().directory()));
+    RunInfo info = directory.info();
+    Results results;
+    try {
+      // Figures decide nothing, so those of the gate's own tries need not be derived again.
+      results =
+          one.id().number() >= 0 ? directory.readResults() : runs.of(directory.path()).results();
+    } catch (UsageException noResults) {
+      results = runs.of(directory.path()).results();
+    }
+    Map<String, String> machine =
+        info.runtime().equals(Servers.SIMULATION) ? Map.of() : info.origin().machine();
+    List<String> tools = new ArrayList<>();
+    Optional.ofNullable(machine.get(RunInfo.Origin.TOXIPROXY))
+        .map("The network went through %s."::formatted)
+        .ifPresent(tools::add);
+    Optional.ofNullable(machine.get("brokerJvm"))
+        .map("The brokers ran on %s."::formatted)
+        .ifPresent(tools::add);
+    if (!machine.isEmpty() && info.setup().disks() != null && info.setup().disks().linked()) {
+      tools.add("The disks went through Ordeal's embedded Toxiproxy.");
+    }
+    String cluster = build.system() + ", " + info.topology();
+    return new ShownRun(
+        new SummaryRun(directory.path(), cluster, info.flush().property(), info.runtime(), results),
+        tools);
+  }
+
+  BuildName name(BuildRole role) {
+    return role == BuildRole.CANDIDATE ? build : Objects.requireNonNull(baseline).name;
+  }
+
+  long seed(TryRequest wanted) {
+    return wanted
+        .seed()
+        .orElseGet(
+            () ->
+                plan.scenario(wanted.kind()).seed(name(wanted.build()).digest(), wanted.number()));
+  }
+
+  /** Lists a try, makes it, and lists its end, whatever ends it. */
+  TryResult make(TryRequest wanted, Testbed testbed, List<String> command, Progress progress)
+      throws InterruptedException {
+    Scenario scenario = plan.scenario(wanted.kind());
+    BuildName name = name(wanted.build());
+    boolean candidate = wanted.build() == BuildRole.CANDIDATE;
+    long spoiled =
+        tries(wanted.build()).stream()
+            .filter(one -> one.id().kind().equals(wanted.kind()) && one.state() == TryState.SPOILED)
+            .count();
+    TryLedger ledger =
+        TryLedger.open(
+            candidate
+                ? request.places().store()
+                : request.places().store().resolve(StoreScan.BASELINE));
+    TryId id =
+        new TryId(
+            wanted.kind(),
+            scenario.cluster(),
+            wanted.number(),
+            seed(wanted),
+            Instant.now().toString(),
+            "");
+    TryEntry entry = ledger.begin(name.system(), name.digest(), id);
+    Invocation invocation = new Invocation(command, ledger.directory().resolve(entry.folder()));
+    TryResult result;
+    try {
+      Path made =
+          scenario.execute(
+              testbed, new TryOrder(name.system(), id.seed(), spoiled, invocation, progress));
+      if (candidate) {
+        new RunDirectory(made).makeLatest(ledger.directory());
+      }
+    } catch (IOException | UncheckedIOException broken) {
+      throw new EnvironmentException(
+          "The try %s broke off: %s".formatted(invocation.store(), broken), broken);
+    } finally {
+      boolean _ = Thread.interrupted(); // An interrupted thread can neither read nor write files.
+      result = read(StoredTry.listed(ledger, entry)).orElseThrow();
+      end(ledger, entry, result);
+      (candidate ? candidateTries : baselineTries).add(result);
+    }
+    return result;
+  }
+}

@@ -1,0 +1,123 @@
+package org.ordeal.suite.release;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.ordeal.gate.TrialKind.Repetition;
+import org.ordeal.gate.TryResult;
+import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.suite.Campaign;
+import org.ordeal.suite.Job;
+import org.ordeal.suite.Shard;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.release.ReleaseGate.Persistence;
+
+/** Gives the missing tries of a gate to the executor, and shows the progress. For one use. */
+final class GateRun {
+
+  /** Tries of one kind that the machine may spoil in one command. The next command tries again. */
+  private static final int MAX_ABORTS = 3;
+
+  /** The executor needs only the next few jobs. */
+  private static final int LOOK_AHEAD = 256;
+
+  private static final Duration BETWEEN_LINES = Duration.ofSeconds(30);
+  private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
+
+  private final ReleaseGate gate;
+  private final Testbed testbed;
+  private final List<String> command;
+  private final Consumer<GateReport> interim;
+  private final Map<List<String>, Integer> aborts = new ConcurrentHashMap<>();
+  private volatile List<MissingTry> missing = List.of();
+  private Instant nextReport = Instant.MIN;
+
+  // Guarded by this.
+  private Instant nextLine = Instant.MIN;
+  private final Set<String> announced = new HashSet<>();
+
+  GateRun(ReleaseGate gate, Testbed testbed, List<String> command, Consumer<GateReport> interim) {
+    this.gate = gate;
+    this.testbed = testbed;
+    this.command = command;
+    this.interim = interim;
+  }
+
+  void run(Persistence persistence, Shard share) throws InterruptedException {
+    new Campaign<TryState>(testbed).run(_ -> jobs(persistence, share));
+    testbed.stopIfAsked();
+  }
+
+  private List<Job<TryState>> jobs(Persistence persistence, Shard share) {
+    if (Instant.now().isAfter(nextReport)) {
+      interim.accept(gate.report(false));
+      nextReport = Instant.now().plus(BETWEEN_REPORTS);
+    }
+    missing =
+        gate.missing(persistence).stream()
+            .filter(one -> share.has(one.gate().plan.family(one.request().kind())))
+            .filter(one -> aborts.getOrDefault(one.series(), 0) < MAX_ABORTS)
+            .toList();
+    return missing.stream().limit(LOOK_AHEAD).map(this::job).toList();
+  }
+
+  private Job<TryState> job(MissingTry wanted) {
+    Job.Interruptible<TryState> work =
+        () -> {
+          announce(wanted);
+          Progress counters =
+              wanted.scenario().repetition() == Repetition.EXACT
+                  ? _ -> {}
+                  : counters(testbed.progress());
+          TryResult result = wanted.gate().make(wanted.request(), testbed, command, counters);
+          if (result.state() != TryState.COMPLETE) {
+            aborts.merge(wanted.series(), result.state() == TryState.SPOILED ? 0 : 1, Integer::sum);
+            testbed.log("  no trial: %s [%s]".formatted(result.problem(), result.id().directory()));
+          }
+          return result.state();
+        };
+    return new Job<>(
+        wanted.request().number(),
+        "",
+        wanted.series().toString(),
+        wanted.scenario().footprint(),
+        work);
+  }
+
+  /** Prints a line for each real try, and for the simulated tries of a rule only now and then. */
+  private synchronized void announce(MissingTry wanted) {
+    boolean real = wanted.scenario().repetition() != Repetition.EXACT;
+    if (announced.add(wanted.rule()) || real || Instant.now().isAfter(nextLine)) {
+      List<MissingTry> left = missing;
+      testbed.log(
+          "%d to go, about %d min: %s"
+              .formatted(left.size(), MissingTry.minutes(left, testbed), wanted.describe()));
+      nextLine = Instant.now().plus(BETWEEN_LINES);
+    }
+  }
+
+  /** A run's own verdicts would mislead: the baseline or the policy may excuse its failure. */
+  private static Progress counters(Progress terminal) {
+    return new Progress() {
+      @Override
+      public void log(String line) {}
+
+      @Override
+      public void tick(
+          double elapsed, double total, long attempted, long ok, double perSecond, String active) {
+        terminal.tick(elapsed, total, attempted, ok, perSecond, active);
+      }
+
+      @Override
+      public void end() {
+        terminal.end();
+      }
+    };
+  }
+}

@@ -1,0 +1,347 @@
+package org.ordeal.suite.release;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.cluster.systems.LineCoverage;
+import org.ordeal.gate.GateDecision;
+import org.ordeal.gate.GatePlan.BaselineSource;
+import org.ordeal.gate.Standing;
+import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.suite.Shard;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.StoredTry;
+import org.ordeal.suite.policy.PlanContext;
+import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.policy.Policy;
+import org.ordeal.suite.policy.PolicyRule;
+import org.ordeal.suite.policy.RuleCheck;
+import org.ordeal.suite.policy.Scope;
+import org.ordeal.suite.release.BuildGate.BaselineBuild;
+
+/**
+ * Judges the stored tries of a build by a policy, and makes those that are missing. For one command
+ * and one thread.
+ */
+public final class ReleaseGate {
+
+  /** The name in missing work where nothing tells the system. */
+  private static final String ANY_SYSTEM = "SYSTEM";
+
+  private final GateRequest request;
+  private final GateEnvironment environment;
+  private final List<StoredTry> stored;
+  private final RuleChecks checks;
+
+  /** One for each system that the rules name. */
+  private final List<BuildGate> builds = new ArrayList<>();
+
+  private final List<String> remarks = new ArrayList<>();
+  private Function<List<Path>, @Nullable LineCoverage> coverage = _ -> null;
+
+  /**
+   * Plans the rules, and reads the stored results.
+   *
+   * @throws UsageException if a directory has no result, there is no such build, or no machine can
+   *     meet a rule
+   */
+  public ReleaseGate(GateRequest request, GateEnvironment environment) {
+    this(request, environment, new SecondOpinion(SecondOpinion::knossos));
+  }
+
+  ReleaseGate(GateRequest request, GateEnvironment environment, SecondOpinion knossos) {
+    this.request = request;
+    this.environment = environment;
+    checks = new RuleChecks(request.policy(), knossos);
+    List<Path> directories =
+        Stream.concat(request.places().results().stream(), baselineDirectory().stream()).toList();
+    for (Path path : directories) {
+      if (!hasResults(path)) {
+        throw new UsageException("There is no run at or below %s.".formatted(path));
+      }
+    }
+    requireGuaranteeOfSystem();
+    stored = StoredTry.below(directories);
+    Map<BuildName, List<PolicyRule>> byBuild =
+        request.asked().stream()
+            .collect(
+                groupingBy(
+                    rule -> build(rule.scope().system()), LinkedHashMap::new, Collectors.toList()));
+    byBuild.forEach((build, rules) -> builds.add(load(build, rules)));
+  }
+
+  /** Returns whether there is a result or a ledger at or below a path. */
+  public static boolean hasResults(Path path) {
+    return Files.isDirectory(path) && !StoreScan.of(List.of(path)).isEmpty();
+  }
+
+  private Optional<Path> baselineDirectory() {
+    return Optional.ofNullable(request.baseline())
+        .filter(name -> !Policy.isSystem(name))
+        .map(Path::of);
+  }
+
+  private void requireGuaranteeOfSystem() {
+    String system = request.system();
+    List<PolicyRule> guarantees = request.asked().stream().filter(PolicyRule::isGuarantee).toList();
+    if (system != null
+        && (guarantees.isEmpty() ? request.asked() : guarantees)
+            .stream().noneMatch(rule -> Scope.names(rule.scope().system(), system))) {
+      throw new UsageException(
+          "No guarantee of %s that was asked for is about %s. Remove 'system' from the rules."
+              .formatted(request.policy().name(), system));
+    }
+  }
+
+  /** Returns the build that a rule on a system is judged by. */
+  private BuildName build(String ofRule) {
+    String system = request.system();
+    if (system != null) {
+      return present(Scope.names(ofRule, system) ? system : ofRule);
+    }
+    return newest(
+            one ->
+                isAmong(one, request.places().results())
+                    && !one.isOfBaseline()
+                    && Scope.names(ofRule, one.system()))
+        .findFirst()
+        .orElse(new BuildName(ofRule.isEmpty() ? ANY_SYSTEM : ofRule, ""));
+  }
+
+  /** Returns the builds of some tries, the one with the newest try first. */
+  private Stream<BuildName> newest(Predicate<StoredTry> wanted) {
+    Set<String> seen = new HashSet<>();
+    return stored.reversed().stream()
+        .filter(one -> one.build() != null && wanted.test(one))
+        .map(one -> new BuildName(one.system(), String.valueOf(one.build())))
+        .filter(one -> seen.add(one.digest().isEmpty() ? one.system() : one.digest()));
+  }
+
+  /** A link may lead out of a directory, so a try is in it unless it is in the baseline's alone. */
+  private boolean isAmong(StoredTry one, List<Path> results) {
+    return results.stream().anyMatch(path -> isBelow(one, path))
+        || baselineDirectory().stream().noneMatch(path -> isBelow(one, path));
+  }
+
+  private static boolean isBelow(StoredTry one, Path directory) {
+    try {
+      return one.directory().startsWith(directory.toRealPath());
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  /** Returns the build that a system's files are now. */
+  private BuildName present(String system) {
+    String digest = environment.digests().apply(system);
+    if (!Digests.identifies(digest)) {
+      throw new UsageException(unidentified(system));
+    }
+    return new BuildName(system, digest);
+  }
+
+  static String unidentified(String system) {
+    return "Nothing tells which build of %s is tested. Name its files, as in 'exec:build=DIR COMMAND', and run again."
+        .formatted(system);
+  }
+
+  private BuildGate load(BuildName build, List<PolicyRule> rules) {
+    BaselineBuild baseline = baseline(build);
+    PlanContext context =
+        new PlanContext(
+            exists(build.system()) ? build.system() : null,
+            baseline != null && baseline.source() == BaselineSource.RUNNABLE
+                ? baseline.name()
+                : null,
+            environment.simulates(),
+            environment.like(),
+            new HashSet<>(),
+            new HashSet<>());
+    List<PolicyRule> others =
+        request.policy().rules().stream()
+            .filter(
+                rule ->
+                    !request.asked().contains(rule)
+                        && Scope.names(rule.scope().system(), build.system()))
+            .toList();
+    BuildGate gate =
+        new BuildGate(build, baseline, new TrialPlan(rules, others, context), request, environment);
+    gate.load(stored);
+    return gate;
+  }
+
+  /** Stored results can be judged after the files of their build are gone. */
+  private static boolean exists(String system) {
+    try {
+      Systems.checkExists(system);
+      return true;
+    } catch (UsageException gone) {
+      return false;
+    }
+  }
+
+  private @Nullable BaselineBuild baseline(BuildName candidate) {
+    String given = request.baseline();
+    if (given == null) {
+      return null;
+    }
+    List<BuildName> others =
+        (Policy.isSystem(given)
+                ? Stream.of(present(given))
+                : newest(
+                    one ->
+                        isBelow(one, Path.of(given))
+                            && (!one.isOfBaseline()
+                                || Path.of(given).endsWith(StoreScan.BASELINE))))
+            .filter(
+                one -> Digests.identifies(one.digest()) && !one.digest().equals(candidate.digest()))
+            .toList();
+    if (others.size() > 1) { // one may be a rejected candidate
+      throw new UsageException(
+          "The baseline must be one build, and its directory has several: %s."
+              .formatted(others.stream().map(ReleaseGate::describe).collect(joining("; "))));
+    }
+    if (others.isEmpty()) {
+      remarks.add(
+          "The baseline %s is the very build that is tested, so it excuses no failure."
+              .formatted(given));
+      return null;
+    }
+    return new BaselineBuild(
+        others.getFirst(),
+        Policy.isSystem(given) ? BaselineSource.RUNNABLE : BaselineSource.STORED);
+  }
+
+  static String describe(BuildName build) {
+    return "%s (build %s)"
+        .formatted(
+            build.system(),
+            Digests.identifies(build.digest()) ? "%.12s".formatted(build.digest()) : "unknown");
+  }
+
+  /**
+   * Sets the function that gives the coverage of changed lines by some results of the candidate.
+   */
+  public void measureCoverage(Function<List<Path>, @Nullable LineCoverage> ofResults) {
+    coverage = ofResults;
+  }
+
+  /** Returns the decision on the tries so far. */
+  public GateReport report() {
+    return report(true);
+  }
+
+  /** Leaves out the coverage, which takes seconds, unless the report is the last one. */
+  GateReport report(boolean last) {
+    List<BuildAnswer> answers = builds.stream().map(this::answer).toList();
+    List<Path> real =
+        builds.stream()
+            .filter(one -> one.build.system().equals(request.system()))
+            .flatMap(one -> one.tries(BuildRole.CANDIDATE).stream())
+            .filter(one -> one.state() == TryState.COMPLETE && one.history().isEmpty())
+            .map(one -> Path.of(one.id().directory()))
+            .toList();
+    List<BuildName> leftOut =
+        newest(one -> !one.isOfBaseline())
+            .filter(
+                other ->
+                    builds.stream()
+                        .noneMatch(
+                            one ->
+                                one.build.digest().equals(other.digest())
+                                    || (one.baseline != null
+                                        && one.baseline.name().digest().equals(other.digest()))))
+            .toList();
+    return new GateReport(request, answers, leftOut, remarks, last ? coverage.apply(real) : null);
+  }
+
+  /** The decision on one build, and the checks of its figures by rule. */
+  record BuildAnswer(BuildGate gate, GateDecision decision, Map<String, List<RuleCheck>> checks) {}
+
+  private BuildAnswer answer(BuildGate gate) {
+    GateDecision decision = gate.decide();
+    return new BuildAnswer(gate, decision, checks.of(gate, decision));
+  }
+
+  /**
+   * Returns the tries that are missing; after a failure, only the useful ones unless all are
+   * wanted.
+   */
+  List<MissingTry> missing(Persistence persistence) {
+    List<BuildAnswer> answers = builds.stream().map(this::answer).toList();
+    boolean all = persistence == Persistence.KEEP_GOING;
+    boolean exceeded =
+        answers.stream()
+            .flatMap(one -> one.checks.values().stream())
+            .flatMap(List::stream)
+            .anyMatch(check -> check.standing() == Standing.BROKEN);
+    if (exceeded && !all) {
+      return List.of();
+    }
+    return answers.stream()
+        .flatMap(
+            one ->
+                (all ? one.decision.requests() : one.decision.useful())
+                    .stream().map(wanted -> new MissingTry(one.gate, wanted)))
+        .toList();
+  }
+
+  /** The way in which a gate goes on after a failure that closes it. */
+  public enum Persistence {
+    STOP_AT_FAILURE,
+    KEEP_GOING
+  }
+
+  /** Returns whether a missing try needs fault disks. */
+  public boolean needsFaultDisks() {
+    return missing(Persistence.KEEP_GOING).stream()
+        .anyMatch(one -> one.scenario().needsFaultDisks());
+  }
+
+  /** Returns the names of the rules that were asked for, in the order in which they run. */
+  public List<String> ruleNames() {
+    return request.asked().stream().map(rule -> rule.scope().id()).distinct().toList();
+  }
+
+  /** Returns the clusters, settings, faults and expected minutes of the missing tries. */
+  public List<String> preview(Testbed testbed) {
+    return GatePreview.lines(builds, missing(Persistence.KEEP_GOING), testbed);
+  }
+
+  /**
+   * Makes missing tries until none is left that could help.
+   *
+   * @param interim takes the decision now and then
+   * @throws InterruptedException where the user asked to stop
+   */
+  public void complete(
+      Persistence persistence,
+      Shard share,
+      Testbed testbed,
+      List<String> command,
+      Consumer<GateReport> interim)
+      throws InterruptedException {
+    new GateRun(this, testbed, command, interim).run(persistence, share);
+  }
+}

@@ -1,0 +1,294 @@
+package org.ordeal.suite.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.Seal;
+import org.ordeal.reports.summary.SummaryAnswer;
+import org.ordeal.reports.summary.SummaryRow;
+import org.ordeal.reports.summary.SummaryRow.RowStatus;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.suite.Lines;
+import org.ordeal.suite.Shard;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.TryLedger;
+import org.ordeal.suite.release.ReleaseGate.Persistence;
+import org.ordeal.suite.trial.JudgedRun;
+
+/** The gate makes its tries, which are copies of real runs, and the judge reads them. */
+class LedgerTest {
+  private static final Path LOSING = GateSetup.CASES.resolve("all-lost");
+  private static final Path SOUND = GateSetup.CASES.resolve("sound");
+
+  @TempDir private Path scratch;
+
+  private final Interruption interruption = new Interruption();
+  private final List<Long> seeds = new CopyOnWriteArrayList<>();
+  private Consumer<Path> beforeSeal = _ -> {};
+
+  private static GateSetup setup() {
+    return GateSetup.rule("name: two, runs: 2").testing("reference");
+  }
+
+  /** Lets the gate make its missing tries: first the given runs, and then the last one again. */
+  private GateReport complete(GateSetup setup, Path store, Path... runs)
+      throws InterruptedException {
+    seeds.clear();
+    Testbed testbed =
+        new Testbed(new Lines(), interruption) {
+          @Override
+          public RunOutcome execute(RunPlan plan, Invocation invocation, Progress listener) {
+            Path source = runs[Math.min(seeds.size(), runs.length - 1)];
+            seeds.add(plan.request().seed());
+            try {
+              return sealedCopy(source, plan.request(), invocation.store());
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          }
+        };
+    ReleaseGate gate = setup.gate(store);
+    gate.complete(Persistence.KEEP_GOING, new Shard(1, 1), testbed, List.of(), _ -> {});
+    return gate.report();
+  }
+
+  private RunOutcome sealedCopy(Path source, RunSpec spec, Path store) throws IOException {
+    RunDirectory run = RunDirectory.create(store, "durability");
+    List<String> files = List.of("run.json", "evidence.json", "history.jsonl.gz");
+    for (String name : files) {
+      Files.copy(source.resolve(name), run.file(name));
+    }
+    String digest = spec.system().equals("reference") ? "aa11" : "bb22";
+    String info = Files.readString(run.file("run.json"));
+    Files.writeString(
+        run.file("run.json"), info.replace(new RunDirectory(source).info().systemDigest(), digest));
+    beforeSeal.accept(run.path());
+    Results results = JudgedRun.of(run.path()).results();
+    var _ = Seal.write(run.path(), results.verdict(), List.of(), files);
+    return new RunOutcome(run, results, ExitCode.of(results.verdict()));
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
+      return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static Path firstTry(Path store) {
+    return store.resolve(new TryLedger(store).read().entries().getFirst().folder());
+  }
+
+  @Test
+  void shouldOpenAfterItsTriesAndMakeNoneAgain() throws Exception {
+    assertThat(complete(setup(), scratch, SOUND).open()).isTrue();
+    assertThat(seeds).hasSize(2).doesNotHaveDuplicates();
+
+    assertThat(complete(setup(), scratch, SOUND).open()).isTrue();
+    assertThat(seeds).isEmpty();
+  }
+
+  @Test
+  void shouldNeverOpenWhateverHappensToTheFilesOfAFailedTry() throws Exception {
+    Random random = new Random(97);
+    Path original = scratch.resolve("original");
+    assertThat(complete(setup(), original, LOSING, SOUND).rows())
+        .extracting(SummaryRow::status)
+        .containsExactly(RowStatus.FAIL);
+    for (int round = 0; round < 40; round++) {
+      Path store = scratch.resolve("store" + round);
+      for (Path file : files(original)) {
+        Path copy = store.resolve(original.relativize(file));
+        Files.createDirectories(copy.resolveSibling(""));
+        Files.copy(file, copy);
+      }
+      List<Path> files = new ArrayList<>(files(firstTry(store)));
+      Collections.shuffle(files, random);
+      List<Path> victims =
+          switch (round % 4) {
+            case 0 -> List.of(store.resolve(TryLedger.FILE));
+            case 1 -> files.subList(0, 1 + random.nextInt(files.size()));
+            default -> files.subList(0, 1);
+          };
+      for (Path victim : victims) {
+        damage(victim, random);
+      }
+      GateSetup later = setup();
+      later.harness = random.nextInt(4) > 0 ? later.harness : "a later release";
+
+      assertThat(opens(later, store)).as("round %d: %s", round, victims).isFalse();
+    }
+  }
+
+  private boolean opens(GateSetup setup, Path store) throws InterruptedException {
+    try {
+      return complete(setup, store, SOUND).open() || setup.decide(store).open();
+    } catch (UsageException refused) {
+      return false;
+    }
+  }
+
+  private static void damage(Path file, Random random) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    int position = random.nextInt(bytes.length);
+    switch (random.nextInt(3)) {
+      case 0 -> Files.delete(file);
+      case 1 -> Files.write(file, Arrays.copyOf(bytes, position));
+      default -> {
+        bytes[position] = (byte) (bytes[position] ^ (1 << random.nextInt(7)));
+        Files.write(file, bytes);
+      }
+    }
+  }
+
+  @Test
+  void shouldNameATryWhoseDirectoryIsGone() throws Exception {
+    complete(setup(), scratch, LOSING, SOUND);
+    FileTree.delete(firstTry(scratch));
+
+    assertThat(opens(setup(), scratch)).isFalse();
+    assertThat(setup().refusals(scratch))
+        .singleElement()
+        .asString()
+        .contains("its directory is gone", "It had shown");
+  }
+
+  @Test
+  void shouldNotTrustATryThatWasSealedAgain() throws Exception {
+    complete(setup(), scratch, LOSING, SOUND);
+    Path run = files(firstTry(scratch)).getFirst().resolveSibling("");
+    var _ = Seal.write(run, Verdict.PASS, List.of(), List.of("run.json"));
+
+    assertThat(setup().refusals(scratch)).singleElement().asString().contains("sealed again");
+  }
+
+  @Test
+  void shouldRememberTheFailedRunOfAnotherCommand() throws Exception {
+    complete(setup(), scratch, SOUND);
+    RunOutcome failed =
+        sealedCopy(LOSING, RunSpec.of("durability").withSystem("reference"), scratch);
+    assertThat(setup().decide(scratch).open()).isFalse();
+
+    FileTree.delete(failed.directory().path());
+
+    assertThat(setup().refusals(scratch))
+        .singleElement()
+        .asString()
+        .contains("its directory is gone");
+  }
+
+  @Test
+  void shouldFollowALinkToAFailedRunAndNameALinkThatLeadsNowhere() throws Exception {
+    Path store = scratch.resolve("store");
+    complete(setup(), store, SOUND);
+    RunOutcome failed =
+        sealedCopy(
+            LOSING, RunSpec.of("durability").withSystem("reference"), scratch.resolve("big"));
+    Files.createSymbolicLink(store.resolve("moved"), failed.directory().path());
+    assertThat(setup().refusals(store)).singleElement().asString().startsWith("fail");
+
+    FileTree.delete(failed.directory().path());
+
+    assertThat(setup().refusals(store)).singleElement().asString().contains("leads nowhere");
+  }
+
+  @Test
+  void shouldContinueAfterATryThatWasKilled() throws Exception {
+    complete(setup(), scratch, SOUND);
+    Path ledger = scratch.resolve(TryLedger.FILE);
+    List<String> lines = Files.readAllLines(ledger);
+    Path last = scratch.resolve(new TryLedger(scratch).read().entries().getLast().folder());
+    FileTree.delete(last);
+    Files.createDirectory(last);
+    Files.writeString(ledger, String.join("\n", lines.subList(0, 3)) + "\n{\"format\":1,\"sha");
+    assertThat(setup().decide(scratch).open()).isFalse();
+
+    assertThat(complete(setup(), scratch, SOUND).open()).isTrue();
+    assertThat(seeds).hasSize(1);
+  }
+
+  @Test
+  void shouldContinueAfterTheUserAskedToStop() throws Exception {
+    beforeSeal = _ -> interruption.stop();
+
+    assertThatThrownBy(() -> complete(setup(), scratch, SOUND))
+        .isInstanceOf(InterruptedException.class);
+
+    assertThat(setup().decide(scratch).json().lacking()).hasSize(1);
+  }
+
+  @Test
+  void shouldRefuseTheLedgerOfALaterRelease() throws Exception {
+    complete(setup(), scratch, SOUND);
+    Path ledger = scratch.resolve(TryLedger.FILE);
+    Files.writeString(ledger, Files.readString(ledger).replace("{\"format\":1", "{\"format\":2"));
+
+    assertThatThrownBy(() -> setup().decide(scratch))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("format 2");
+  }
+
+  @Test
+  void shouldUseTheBaselinesTriesForTheNextCandidate() throws Exception {
+    GateSetup setup = setup();
+    setup.baseline = "rocketmq:5.5.1";
+    setup.digests = name -> name.equals("reference") ? "aa11" : "bb22";
+    GateReport first = complete(setup, scratch, LOSING);
+    assertThat(first.open()).isTrue();
+    assertThat(first.json().answers())
+        .extracting(SummaryAnswer::status)
+        .containsExactly(RowStatus.FAIL, RowStatus.PASS);
+    assertThat(first.rows()).extracting(SummaryRow::status).containsExactly(RowStatus.INHERITED);
+    assertThat(seeds).hasSizeGreaterThan(2);
+
+    // A pipeline keeps only this folder.
+    Path next = Files.createDirectory(scratch.resolve("next"));
+    Files.move(scratch.resolve(StoreScan.BASELINE), next.resolve(StoreScan.BASELINE));
+
+    assertThat(complete(setup, next, LOSING).open()).isTrue();
+    assertThat(seeds).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lost, 2026-12-18, true", "lost, 2026-12-17, false", "duplicate, 2027-01-01, false"})
+  void shouldAcceptOneAnomalyUntilItsDate(String anomaly, String until, boolean open)
+      throws Exception {
+    String policy =
+        "guarantees: [{}]\naccept: [{fault: any-fault, anomaly: %s, reason: seen, until: %s}]"
+            .formatted(anomaly, until);
+
+    GateReport report = complete(GateSetup.of(policy).testing("reference"), scratch, LOSING);
+
+    assertThat(report.open()).as("%s", report.rows()).isEqualTo(open);
+  }
+}
