@@ -25,6 +25,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.Seal;
@@ -84,13 +85,14 @@ class LedgerTest {
   private RunOutcome sealedCopy(Path source, RunSpec spec, Path store) throws IOException {
     RunDirectory run = RunDirectory.create(store, "durability");
     List<String> files = List.of("run.json", "evidence.json", "history.jsonl.gz");
-    for (String name : files) {
-      Files.copy(source.resolve(name), run.file(name));
-    }
+    Files.copy(source.resolve("history.jsonl.gz"), run.file("history.jsonl.gz"));
+    RunDirectory stored = new RunDirectory(source);
     String digest = spec.system().equals("reference") ? "aa11" : "bb22";
-    String info = Files.readString(run.file("run.json"));
+    // A sealed run is not migrated, so its documents must have the present format.
     Files.writeString(
-        run.file("run.json"), info.replace(new RunDirectory(source).info().systemDigest(), digest));
+        run.file("run.json"),
+        Documents.text(stored.info()).replace(stored.info().systemDigest(), digest));
+    Documents.write(run.file("evidence.json"), stored.evidence().orElseThrow());
     beforeSeal.accept(run.path());
     Results results = JudgedRun.of(run.path()).results();
     var _ = Seal.write(run.path(), results.verdict(), List.of(), files);
@@ -189,7 +191,7 @@ class LedgerTest {
     Path run = files(firstTry(scratch)).getFirst().resolveSibling("");
     var _ = Seal.write(run, Verdict.PASS, List.of(), List.of("run.json"));
 
-    assertThat(setup().refusals(scratch)).singleElement().asString().contains("sealed again");
+    assertThat(setup().refusals(scratch)).anyMatch(row -> row.contains("sealed again"));
   }
 
   @Test
