@@ -51,7 +51,9 @@ class TestedGuaranteesTest {
     Results results = judge(run, asked);
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(results.inconclusive()).map(InconclusiveReason::kind).containsExactly(InconclusiveReason.Kind.UNTESTED);
+    assertThat(results.inconclusive())
+        .map(InconclusiveReason::kind)
+        .containsExactly(InconclusiveReason.Kind.UNTESTED);
     assertThat(results.reason()).contains(why, "--allow-untested " + asked.label());
   }
 
@@ -59,6 +61,7 @@ class TestedGuaranteesTest {
     Judge stored = Judge.of(RunDirectory.existing(Path.of("src/test", name)));
     RunInfo info = stored.info();
     RunInfo asking = info.with(info.spec().withMustTest(Set.of(asked)), info.criteria());
-    return new Judge(asking, stored.evidence(), stored.source(), stored.checks(), stored.run()).judge(CheckBudget.standard());
+    return new Judge(asking, stored.evidence(), stored.source(), stored.checks(), stored.run())
+        .judge(CheckBudget.standard());
   }
 }

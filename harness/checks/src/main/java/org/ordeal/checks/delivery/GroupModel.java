@@ -319,13 +319,20 @@ final class GroupModel {
 
     } else if (op instanceof LockOp lock && judged.test(ConsumerKind.ORDERLY)) {
       leases.end(lock);
-    } else if (named != null && op instanceof RebalanceOp) {
-      named.rebalances.add(op.endNanos());
-    } else if (named != null && op instanceof DeadLetterOp dead) {
-      deadLetter(named, dead);
-    } else if (named != null
-        && (op instanceof JoinOp || op instanceof LeaveOp || op instanceof ResetOp)) {
-      changed(named, step);
+    } else if (named != null) {
+      endOfGroup(named, step);
+    }
+  }
+
+  /** Ends an operation whose key is a group. */
+  private void endOfGroup(Group group, ConsumerStep step) {
+    Op op = step.op();
+    if (op instanceof RebalanceOp) {
+      group.rebalances.add(op.endNanos());
+    } else if (op instanceof DeadLetterOp dead) {
+      deadLetter(group, dead);
+    } else if (op instanceof JoinOp || op instanceof LeaveOp || op instanceof ResetOp) {
+      changed(group, step);
     }
   }
 

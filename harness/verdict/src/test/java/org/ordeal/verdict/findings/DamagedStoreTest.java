@@ -185,9 +185,9 @@ class DamagedStoreTest {
   @Test
   void shouldCallAWrongEntryRevivedOnlyOnABrokerThatTruncatedItsLog() throws IOException {
     String run = "findings/separated-master";
-    assertThat(labels(damaged(run, DamageKind.WRONG_ENTRY, "n1", 1)))
-        .contains("revived-queue-entries");
-    assertThat(labels(damaged(run, DamageKind.WRONG_ENTRY, "n2", 1))).contains("new");
+    var damage = queue(DamageKind.WRONG_ENTRY, 1, 5_000_000);
+    assertThat(labels(damaged(run, damage, 1))).contains("revived-queue-entries");
+    assertThat(labels(damaged(run, damage.node("n2"), 1))).contains("new");
   }
 
   /** In the real run, n1 has truncated its log to position 4,876,895. */
