@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,16 @@ class OwnBuildChaosIT {
     } else {
       assertPasses(run(shared, List.of("git", "clone", "--", url, "clone")));
       assertPasses(maven(shared.resolve("clone"), "install", "-DskipTests"));
+    }
+  }
+
+  /** JUnit would warn about each link that leaves its temporary folder. */
+  @AfterAll
+  static void removeLinks() throws IOException {
+    try (Stream<Path> files = Files.walk(shared)) {
+      for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+        Files.delete(link);
+      }
     }
   }
 
@@ -141,6 +152,9 @@ class OwnBuildChaosIT {
         .contains("The gate is closed", "sync-flush-survives-power-loss", "lost");
     assertThat(build.output()).doesNotContain("\tat ", "    at ");
     assertThat(report()).content().contains("<failure");
+    assertThat(project.resolve("target/ordeal/index.html"))
+        .content()
+        .contains("The brokers ran on JDK 1.8", "-XX:+UseG1GC");
   }
 
   @Test
