@@ -28,6 +28,7 @@ import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.cluster.runtime.MountTrial;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.Flush;
@@ -79,7 +80,7 @@ public final class Targets {
     if (Flush.ASYNC.property().equalsIgnoreCase(properties.get("flushDiskType"))) {
       return Optional.of("ASYNC_FLUSH may lose what is not synced.");
     }
-    FuseSupport fuse = FuseSupport.probe();
+    FuseSupport fuse = MountTrial.fuse();
     return fuse.available() ? Optional.empty() : Optional.of(fuse.reason());
   }
 

@@ -58,6 +58,7 @@ import org.ordeal.explore.search.Search;
 import org.ordeal.explore.search.Search.RecordedStart;
 import org.ordeal.explore.search.Search.RecoveryRecorder;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.cluster.runtime.MountTrial;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.crash.DiskEvent.EventType;
@@ -132,7 +133,7 @@ public final class Exploration {
     this.progress = progress;
     this.traits = Systems.traits(spec.system());
     new ProcessRuntime().requireAvailable();
-    FuseSupport fuse = FuseSupport.probe();
+    FuseSupport fuse = MountTrial.fuse();
     if (recording && !fuse.available()) {
       throw new EnvironmentException(
           "An exploration records the broker on a fault disk, and none can be mounted here. "
@@ -270,7 +271,7 @@ public final class Exploration {
       int lanes = setup.lanes().orElse(0);
       boolean fast = lanes > 0 && works(helper, ImageGenerator.intact(load));
       RecoveryRecorder recorder =
-          FuseSupport.probe().available()
+          MountTrial.fuse().available()
               ? first -> fixture.recordRecovery(process, first)
               : first -> new RecordedStart(process.recover(first, first.moment()), null);
       progress.phase("explore");

@@ -141,6 +141,19 @@ class ArchitectureTest {
         .check(HARNESS);
   }
 
+  /** The probe finds the parts of FUSE, and cannot tell that the kernel refuses a mount. */
+  @Test
+  void shouldChooseFaultDisksOnlyAfterATrial() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("org.ordeal.faults..")
+        .and()
+        .doNotHaveSimpleName("MountTrial")
+        .should()
+        .callMethod("org.ordeal.faults.disk.FuseSupport", "probe")
+        .check(HARNESS);
+  }
+
   @Test
   void shouldHaveNoCatchAllPackages() {
     noClasses()

@@ -25,6 +25,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.ChangedLines;
+import org.ordeal.cluster.runtime.MountTrial;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
@@ -184,7 +185,7 @@ public final class GateCommand extends Subcommand {
       return print(gate.report(), output).number();
     }
     Shard share = Shard.parse(shard == null ? "1/1" : shard);
-    FuseSupport fuse = FuseSupport.probe();
+    FuseSupport fuse = MountTrial.fuse();
     if (!fuse.available() && gate.needsFaultDisks()) {
       throw new EnvironmentException(
           "The policy states SYNC_FLUSH or has disk faults, and a real cluster needs FUSE for both. %s For a weaker test, add 'allow-untested: synced' or 'runtime: simulation' to its defaults, or choose other rules by --only."
