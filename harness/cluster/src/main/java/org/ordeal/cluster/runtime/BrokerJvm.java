@@ -78,10 +78,19 @@ public record BrokerJvm(@Nullable Jdk jdk, List<String> options) {
 
   /** Returns the JDK and the options for a summary, without secrets. */
   public String description() {
-    String name = jdk == null ? "Ordeal's JDK " + Runtime.version() : jdk.name();
+    String name = jdk == null ? ownJdk() : jdk.name();
     return options.isEmpty()
         ? name + " with Ordeal's JVM options"
         : name + " with " + String.join(" ", Secrets.hidden(options));
+  }
+
+  /** Returns the JVM of simulated brokers for a summary; no choice of the user applies to them. */
+  public static String ofSimulation() {
+    return ownJdk() + " in simulated trials";
+  }
+
+  private static String ownJdk() {
+    return "Ordeal's JDK " + Runtime.version();
   }
 
   /** Returns the digest of a build on this JVM, so that results of another JVM do not count. */

@@ -161,10 +161,22 @@ public record RunInfo(
     /** The key in {@link #machine} for the name of the Toxiproxy server between the nodes. */
     public static final String TOXIPROXY = "toxiproxy";
 
+    /** The key in {@link #machine} for the JDK and the JVM options of the brokers. */
+    public static final String BROKER_JVM = "brokerJvm";
+
     /** Returns the same origin with the name of the Toxiproxy server between the nodes. */
     public Origin withToxiproxy(String name) {
+      return withFact(TOXIPROXY, name);
+    }
+
+    /** Returns the same origin with the JDK and the JVM options of the brokers. */
+    public Origin withBrokerJvm(String description) {
+      return withFact(BROKER_JVM, description);
+    }
+
+    private Origin withFact(String key, String value) {
       Map<String, String> facts = new TreeMap<>(machine);
-      facts.put(TOXIPROXY, name);
+      facts.put(key, value);
       return new Origin(command, ordealVersion, javaVersion, startedAt, facts, job);
     }
 

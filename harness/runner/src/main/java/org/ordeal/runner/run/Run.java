@@ -21,6 +21,8 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.BrokerJvm;
+import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
@@ -156,6 +158,11 @@ public final class Run {
             .forJob(invocation.job());
     if (!plan.dialsDirectly()) {
       origin = origin.withToxiproxy(context.runtime().obtainToxiproxy(progress::log));
+    }
+    if (plan.request().cluster().simulated()) {
+      origin = origin.withBrokerJvm(BrokerJvm.ofSimulation());
+    } else if (JavaBuild.of(context.system()).isPresent()) {
+      origin = origin.withBrokerJvm(BrokerJvm.chosen().description());
     }
     RunInfo info = plan.describe(origin, context.system(), upgrade);
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());

@@ -338,7 +338,7 @@ final class BuildGate {
     Optional.ofNullable(machine.get(RunInfo.Origin.TOXIPROXY))
         .map("The network went through %s."::formatted)
         .ifPresent(tools::add);
-    Optional.ofNullable(machine.get("brokerJvm"))
+    Optional.ofNullable(info.origin().machine().get(RunInfo.Origin.BROKER_JVM))
         .map("The brokers ran on %s."::formatted)
         .ifPresent(tools::add);
     if (!machine.isEmpty() && info.setup().disks() != null && info.setup().disks().linked()) {
