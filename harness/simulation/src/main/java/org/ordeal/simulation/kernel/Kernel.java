@@ -33,8 +33,8 @@ public final class Kernel {
   /** Mean time by which a timeout is late, as with Linux's default timer slack. */
   private static final long LATE_NANOS = 50_000;
 
-  /** Timeouts in a row after which a thread counts as an idle poller. */
-  private static final int IDLE_TIMEOUTS = 4;
+  /** Mean time by which a thread is late that has long polled in vain. */
+  private static final long MAX_POLL_NANOS = 100_000_000;
 
   private static volatile @Nullable Kernel running;
 
@@ -53,7 +53,7 @@ public final class Kernel {
   private final Dice threadSeeds;
   private final SpinBrake brake;
   private final int pointsPerPreemption;
-  private final long idlePollNanos;
+  
   private long pointsToPreemption = 1;
   private @Nullable SimulatedThread stepping;
   private long nanos;
@@ -70,7 +70,7 @@ public final class Kernel {
     this.threadSeeds = new Dice(settings.seed(), "threads");
     this.brake = new SpinBrake(this, settings.spinningLoops());
     this.pointsPerPreemption = (int) dice.magnitude(40, 400);
-    this.idlePollNanos = dice.magnitude(5_000_000, 20_000_000);
+    
   }
 
   /** Returns the kernel of the trial that this JVM runs now; null between trials. */
@@ -215,26 +215,24 @@ public final class Kernel {
   }
 
   /**
-   * Ends the timed wait of a thread. It is a little late, as on a real machine. A thread that keeps
-   * polling without sending or storing anything is as late as on a busy machine: such threads would
-   * otherwise make most of all steps.
-   */
-  public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
+   * Ends the timed wait of a thread. It is a little late, as on a real machine. A thread that keeps polling without sending or storing anything waits about as long as it has polled in vain, up to a tenth of a second, as it could on a busy machine: such threads would otherwise make most of all steps. */
+public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
     long delay = Math.min(delayNanos, NEVER_NANOS);
-    if (thread.idleTimeouts >= IDLE_TIMEOUTS && delay < idlePollNanos) {
-      delay = Math.max(delay, dice.around(idlePollNanos));
+    long idleNanos = thread.idleNanos;
+    if (delay < idleNanos) {
+      delay = Math.max(delay, dice.around(idleNanos));
     }
-    int idleTimeouts = thread.idleTimeouts;
-    thread.idleTimeouts = 0; // stays so if something else ends the wait
+    long idleAfterwards = Math.min(MAX_POLL_NANOS, idleNanos + delay);
+    thread.idleNanos = 0; // stays so if something else ends the wait
     return alarms.add(
         nanos + delay + dice.around(LATE_NANOS),
         () -> {
-          thread.idleTimeouts = idleTimeouts + 1;
+          thread.idleNanos = idleAfterwards;
           action.run();
         });
   }
 
-  /** Lets time pass for a thread that sleeps where it cannot give up the processor. */
+/** Lets time pass for a thread that sleeps where it cannot give up the processor. */
   public void passTime(long delayNanos) {
     nanos += Math.max(0, delayNanos);
   }

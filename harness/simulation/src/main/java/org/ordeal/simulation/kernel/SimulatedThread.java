@@ -40,8 +40,8 @@ public final class SimulatedThread implements Executor {
 
   SpinBrake.@Nullable Braking braking;
 
-  /** Timeouts in a row that ended its wait, with nothing sent or stored in between. */
-  int idleTimeouts;
+  /** Time for which only timeouts have ended its waits, with nothing sent or stored. */
+long idleNanos;
 
   SimulatedThread(Kernel kernel, SimulatedProcess process, Thread facade, int id, long seed) {
     this.kernel = kernel;
@@ -119,7 +119,7 @@ public final class SimulatedThread implements Executor {
 
   /** Notes that it has sent or stored something, and so is no idle poller. */
   public void didWork() {
-    idleTimeouts = 0;
+    idleNanos = 0;
   }
 
   /** Begins a section in which it is neither preempted nor braked. */

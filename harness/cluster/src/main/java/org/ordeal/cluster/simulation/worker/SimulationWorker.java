@@ -1,5 +1,7 @@
 package org.ordeal.cluster.simulation.worker;
 
+import java.io.EOFException;
+import java.io.BufferedReader;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -70,7 +72,7 @@ final class SimulationWorker {
   private final Path directory;
   private final Process process;
   private final ObjectOutputStream orders;
-  private final DataInputStream events;
+  private final BufferedReader events;
   private final Map<List<String>, String> digestsByBuild = new HashMap<>();
   private int trials;
 
@@ -87,7 +89,7 @@ final class SimulationWorker {
     builder.environment().keySet().retainAll(List.of("PATH", "LANG", "LC_ALL"));
     process = builder.redirectError(errors().toFile()).start();
     orders = new ObjectOutputStream(process.getOutputStream());
-    events = new DataInputStream(new BufferedInputStream(process.getInputStream()));
+    events = process.inputReader(StandardCharsets.UTF_8);
   }
 
   private Path errors() {
@@ -130,8 +132,13 @@ final class SimulationWorker {
       orders.reset();
       orders.flush();
       while (true) {
-        String kind = events.readUTF();
-        String text = events.readUTF();
+        String line = events.readLine();
+        if (line == null) {
+          throw new EOFException();
+        }
+        WorkerEvent event = WorkerEvent.of(line);
+        String kind = event.kind();
+        String text = event.text();
         switch (kind) {
           case WorkerMain.DOUBT -> doubts.add(text);
           case WorkerMain.FINISHED, WorkerMain.BROKEN -> {

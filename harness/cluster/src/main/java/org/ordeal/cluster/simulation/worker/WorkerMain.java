@@ -52,11 +52,10 @@ public final class WorkerMain {
    */
   private static final Duration MAX_STEP = Duration.ofSeconds(90);
 
-  private static final int MAX_TEXT_CHARACTERS = 20_000;
+  
 
-  private final DataOutputStream events =
-      new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
-  private final BlockingQueue<TrialOrder> orders = new LinkedBlockingQueue<>();
+  private final PrintStream events = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+private final BlockingQueue<TrialOrder> orders = new LinkedBlockingQueue<>();
   private final Simulation simulation = new Simulation();
 
   private WorkerMain() throws IOException {}
@@ -138,13 +137,7 @@ public final class WorkerMain {
   }
 
   private void send(String kind, String text) {
-    try {
-      events.writeUTF(kind);
-      events.writeUTF(text.substring(0, Math.min(text.length(), MAX_TEXT_CHARACTERS)));
-      events.flush();
-    } catch (IOException nobodyListens) {
-      // The end of the input follows, and ends this JVM.
-    }
+    events.println(new WorkerEvent(kind, text).line());
   }
 
   private static Duration processorTime() {
