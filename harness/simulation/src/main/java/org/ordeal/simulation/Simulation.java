@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
 import org.ordeal.simulation.files.Mounts;
 import org.ordeal.simulation.kernel.Kernel;
 import org.ordeal.simulation.kernel.KernelReport;
@@ -45,6 +46,8 @@ public final class Simulation {
   /** Takes over the sockets and the standard streams of this JVM. */
   public Simulation() throws IOException {
     MemorySelectorProvider.takeOverBlockingSockets();
+    var _ = ThreadLocalRandom.current(); // the hooks of chance need its class initialized
+
     PrintStream console =
         new PrintStream(new ConsoleOfCaller(System.err), false, StandardCharsets.UTF_8);
     System.setOut(console);

@@ -5,7 +5,9 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.ordeal.simulation.kernel.JdkThreads;
 import org.ordeal.simulation.kernel.SimulatedProcess;
+import org.ordeal.simulation.kernel.SimulatedThread;
 
 /** Keeps work out of the common {@link ForkJoinPool}, whose threads belong to the whole JVM. */
 public final class PoolHooks {
@@ -28,6 +30,23 @@ public final class PoolHooks {
     ScheduledFuture<?> timeout =
         timer().schedule((Runnable) onTimeout, nanos, TimeUnit.NANOSECONDS);
     var _ = future.whenComplete((_, _) -> timeout.cancel(false));
+  }
+
+  @Diverts("java/util/concurrent/CompletableFuture$DelayedExecutor.execute")
+  public static void executeLater(Object delayed, Runnable task) {
+    Runnable submission = () -> JdkThreads.baseExecutor(delayed).execute(task);
+    var _ = timer().schedule(submission, JdkThreads.delayNanos(delayed), TimeUnit.NANOSECONDS);
+  }
+
+  /** Its thread would wait in real time. */
+  @Diverts("java/util/concurrent/ForkJoinPool.startDelayScheduler")
+  public static Object startDelayScheduler(ForkJoinPool pool) {
+    SimulatedThread caller = SimulatedThread.caller();
+    throw caller
+        .kernel()
+        .abort(
+            caller.process().name()
+                + " delays tasks in a ForkJoinPool, which cannot be simulated.");
   }
 
   private static ScheduledThreadPoolExecutor timer() {

@@ -90,4 +90,10 @@ public final class JdkThreads {
 
   @Reaches("java/lang/ref/Reference.waitForReferencePendingList")
   public static native void awaitPendingReferences();
+
+  @Reaches("java/util/concurrent/CompletableFuture$DelayedExecutor.nanoDelay")
+  public static native long delayNanos(Object delayedExecutor);
+
+  @Reaches("java/util/concurrent/CompletableFuture$DelayedExecutor.executor")
+  public static native Executor baseExecutor(Object delayedExecutor);
 }

@@ -53,7 +53,7 @@ public final class Kernel {
   private final Dice threadSeeds;
   private final SpinBrake brake;
   private final int pointsPerPreemption;
-  
+
   private long pointsToPreemption = 1;
   private @Nullable SimulatedThread stepping;
   private long nanos;
@@ -70,7 +70,6 @@ public final class Kernel {
     this.threadSeeds = new Dice(settings.seed(), "threads");
     this.brake = new SpinBrake(this, settings.spinningLoops());
     this.pointsPerPreemption = (int) dice.magnitude(40, 400);
-    
   }
 
   /** Returns the kernel of the trial that this JVM runs now; null between trials. */
@@ -215,8 +214,12 @@ public final class Kernel {
   }
 
   /**
-   * Ends the timed wait of a thread. It is a little late, as on a real machine. A thread that keeps polling without sending or storing anything waits about as long as it has polled in vain, up to a tenth of a second, as it could on a busy machine: such threads would otherwise make most of all steps. */
-public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
+   * Ends the timed wait of a thread. It is a little late, as on a real machine. A thread that keeps
+   * polling without sending or storing anything waits about as long as it has polled in vain, up to
+   * a tenth of a second, as it could on a busy machine: such threads would otherwise make most of
+   * all steps.
+   */
+  public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
     long delay = Math.min(delayNanos, NEVER_NANOS);
     long idleNanos = thread.idleNanos;
     if (delay < idleNanos) {
@@ -232,7 +235,7 @@ public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable actio
         });
   }
 
-/** Lets time pass for a thread that sleeps where it cannot give up the processor. */
+  /** Lets time pass for a thread that sleeps where it cannot give up the processor. */
   public void passTime(long delayNanos) {
     nanos += Math.max(0, delayNanos);
   }

@@ -41,7 +41,7 @@ public final class SimulatedThread implements Executor {
   SpinBrake.@Nullable Braking braking;
 
   /** Time for which only timeouts have ended its waits, with nothing sent or stored. */
-long idleNanos;
+  long idleNanos;
 
   SimulatedThread(Kernel kernel, SimulatedProcess process, Thread facade, int id, long seed) {
     this.kernel = kernel;

@@ -23,6 +23,9 @@ final class SpinBrake {
   /** Rounds between two pauses; a prime, so that it meets each of several nested loops. */
   private static final int SLICE_ROUNDS = 61;
 
+  /** The same for a loop that may be work: hardly any work ends so soon after such a pause. */
+  private static final int LONG_SLICE_ROUNDS = 17 * SLICE_ROUNDS;
+
   private static final long PAUSE_NANOS = 8_000_000;
 
   /** Rounds of its last slice that a spinning loop may need to notice a change. */
@@ -37,9 +40,11 @@ final class SpinBrake {
   static final class Braking {
     private final String loop;
     private final long sinceNanos;
+    private final int sliceRounds;
     private int roundsInSlice;
 
-    Braking(String loop, long sinceNanos) {
+    Braking(String loop, long sinceNanos, int sliceRounds) {
+      this.sliceRounds = sliceRounds;
       this.loop = loop;
       this.sinceNanos = sinceNanos;
     }
@@ -60,10 +65,12 @@ final class SpinBrake {
       return;
     }
     if (braking == null && (thread.loopRounds > MAX_ROUNDS || spinning.contains(loop))) {
-      braking = new Braking(loop, kernel.nanos());
+      braking =
+          new Braking(
+              loop, kernel.nanos(), spinning.contains(loop) ? SLICE_ROUNDS : LONG_SLICE_ROUNDS);
       thread.braking = braking;
     }
-    if (braking != null) {
+    if (braking != null && thread.loopRounds % braking.sliceRounds == 0) {
       thread.delay(kernel.dice.around(PAUSE_NANOS));
       braking.roundsInSlice = 0;
     }

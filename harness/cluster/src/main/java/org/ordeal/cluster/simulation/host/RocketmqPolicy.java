@@ -13,9 +13,14 @@ public enum RocketmqPolicy implements LoadPolicy {
   /** For the harness, which has no static state but that of its clients. */
   HARNESS("org/ordeal/workloads/");
 
-  /** Loops of Apache RocketMQ that spin while they wait. Others are braked too, only later. */
+  /**
+   * Loops of Apache RocketMQ and of jraft's queues that spin while they wait. Others are braked
+   * too, only later.
+   */
   public static final Set<String> SPINNING_LOOPS =
       Set.of(
+          "com/lmax/disruptor/BatchEventProcessor.run",
+          "com/lmax/disruptor/BatchEventProcessor.processEvents",
           "org/apache/rocketmq/broker/transaction/queue/TransactionalOpBatchService.run",
           "org/apache/rocketmq/store/DefaultMessageStore$ReputMessageService.doReput");
 
@@ -38,11 +43,9 @@ public enum RocketmqPolicy implements LoadPolicy {
           "com/carrotsearch/",
           "com/caucho/",
           "com/codahale/",
-          "com/conversantmedia/",
           "com/fasterxml/",
           "com/github/",
           "com/google/",
-          "com/lmax/",
           "com/sun/",
           "eu/rekawek/",
           "io/grpc/",

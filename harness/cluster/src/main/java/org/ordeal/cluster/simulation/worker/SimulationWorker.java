@@ -1,9 +1,7 @@
 package org.ordeal.cluster.simulation.worker;
 
-import java.io.EOFException;
 import java.io.BufferedReader;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.nio.charset.StandardCharsets;

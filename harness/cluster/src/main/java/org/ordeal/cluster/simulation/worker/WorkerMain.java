@@ -2,7 +2,6 @@ package org.ordeal.cluster.simulation.worker;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -52,10 +51,9 @@ public final class WorkerMain {
    */
   private static final Duration MAX_STEP = Duration.ofSeconds(90);
 
-  
-
-  private final PrintStream events = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
-private final BlockingQueue<TrialOrder> orders = new LinkedBlockingQueue<>();
+  private final PrintStream events =
+      new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+  private final BlockingQueue<TrialOrder> orders = new LinkedBlockingQueue<>();
   private final Simulation simulation = new Simulation();
 
   private WorkerMain() throws IOException {}

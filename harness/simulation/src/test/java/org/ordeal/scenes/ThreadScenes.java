@@ -1,0 +1,194 @@
+package org.ordeal.scenes;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ordeal.simulation.kernel.ProcessClock;
+import org.ordeal.simulation.kernel.SimulatedProcess;
+
+/** Threads, clocks and processes. */
+public final class ThreadScenes {
+  private static final List<String> NAMES = new ArrayList<>();
+
+  private ThreadScenes() {}
+
+  public static Object sleepForADay() throws InterruptedException {
+    Instant before = Instant.now();
+    Thread.sleep(Duration.ofDays(1));
+    return Duration.between(before, Instant.now()).toHours();
+  }
+
+  public static Object race() {
+    StringBuilder order = new StringBuilder();
+    try (ExecutorService pool = Executors.newFixedThreadPool(4)) {
+      for (int task = 0; task < 40; task++) {
+        int number = task;
+        pool.execute(
+            () -> {
+              synchronized (order) {
+                order.append(number).append(' ');
+              }
+            });
+      }
+    }
+    return order + " " + new Random().nextInt() + " " + UUID.randomUUID() + " " + System.nanoTime();
+  }
+
+  public static Object loseAnUpdate() {
+    long[] counter = {0};
+    try (ExecutorService pool = Executors.newFixedThreadPool(2)) {
+      for (int thread = 0; thread < 2; thread++) {
+        pool.execute(
+            () -> {
+              for (int i = 0; i < 5_000; i++) {
+                long read = counter[0];
+                counter[0] = read + Long.signum(System.nanoTime());
+              }
+            });
+      }
+    }
+    return counter[0] < 10_000;
+  }
+
+  public static Object waitAndNotify() throws InterruptedException {
+    List<String> box = new ArrayList<>();
+    new Thread(
+            () -> {
+              synchronized (box) {
+                box.add("told");
+                box.notifyAll();
+              }
+            })
+        .start();
+    synchronized (box) {
+      while (box.isEmpty()) {
+        box.wait();
+      }
+      return box.getFirst();
+    }
+  }
+
+  public static Object timeOutAFuture() throws InterruptedException, ExecutionException {
+    return new CompletableFuture<String>().completeOnTimeout("late", 1, TimeUnit.HOURS).get();
+  }
+
+  public static Object keepStaticsApart() throws InterruptedException {
+    NAMES.add("first");
+    System.setProperty("owner", "first");
+    List<Object> seen = new ArrayList<>();
+    Stage.start(
+        () -> {
+          NAMES.add("second");
+          seen.add(List.copyOf(NAMES));
+          seen.add(System.getProperty("owner", "nobody"));
+        });
+    Thread.sleep(1_000);
+    return NAMES + " " + seen;
+  }
+
+  private static Object end(boolean kill) throws InterruptedException {
+    List<String> seen = new ArrayList<>();
+    SimulatedProcess other =
+        Stage.start(
+            () -> {
+              Runtime.getRuntime().addShutdownHook(new Thread(() -> seen.add("hook")));
+              try {
+                Thread.sleep(5_000);
+              } finally {
+                seen.add("finally");
+              }
+            });
+    Thread.sleep(1_000);
+    if (kill) {
+      other.kill();
+    } else {
+      other.terminate();
+    }
+    Thread.sleep(10_000);
+    return other.exitCode().orElseThrow() + " " + seen;
+  }
+
+  public static Object kill() throws InterruptedException {
+    return end(true);
+  }
+
+  public static Object terminate() throws InterruptedException {
+    return end(false);
+  }
+
+  public static Object pause() throws InterruptedException {
+    AtomicInteger ticks = new AtomicInteger();
+    SimulatedProcess other =
+        Stage.start(
+            () -> {
+              while (true) {
+                Thread.sleep(1_000);
+                ticks.incrementAndGet();
+              }
+            });
+    Thread.sleep(2_500);
+    other.pause();
+    Thread.sleep(60_000);
+    int paused = ticks.get();
+    other.resume();
+    Thread.sleep(500);
+    return paused + " " + ticks.get();
+  }
+
+  public static Object shiftAClock() throws InterruptedException {
+    ProcessClock clock = new ProcessClock();
+    clock.shift(Duration.ofHours(3).toMillis(), 0);
+    AtomicLong seen = new AtomicLong();
+    long own = System.currentTimeMillis();
+    Stage.start(clock, () -> seen.set(System.currentTimeMillis()));
+    Thread.sleep(1_000);
+    return Duration.ofMillis(seen.get() - own).toHours();
+  }
+
+  public static Object spinUntilATimer() throws InterruptedException {
+    AtomicBoolean due = new AtomicBoolean();
+    CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS).execute(() -> due.set(true));
+    while (!due.get()) {
+      Thread.onSpinWait();
+    }
+    Thread.sleep(1);
+    return "left";
+  }
+
+  public static Object workForLong() throws InterruptedException {
+    long rounds = 0;
+    while (rounds < 6_000_000) {
+      rounds++;
+    }
+    Thread.sleep(1);
+    return rounds;
+  }
+
+  public static Object pollInVain() throws InterruptedException {
+    long longest = 0;
+    int polls = 0;
+    for (long start = System.nanoTime(), now = start; now - start < 10_000_000_000L; polls++) {
+      Thread.sleep(1);
+      longest = Math.max(longest, System.nanoTime() - now);
+      now = System.nanoTime();
+    }
+    return (polls < 200) + " " + (longest < 160_000_000);
+  }
+
+  public static Object deadlock() throws InterruptedException {
+    new CountDownLatch(1).await();
+    return "woken";
+  }
+}

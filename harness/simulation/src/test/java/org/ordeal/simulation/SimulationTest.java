@@ -1,0 +1,111 @@
+package org.ordeal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.scenes.NetworkScenes;
+import org.ordeal.scenes.ThreadScenes;
+import org.ordeal.simulation.SimulatingJvm.Played;
+
+@EnabledOnOs(value = OS.LINUX, disabledReason = "The simulation needs Linux.")
+@Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class SimulationTest {
+  private static final int SEEDS = 5;
+
+  @TempDir private static Path directory;
+
+  @SuppressWarnings("NullAway.Init")
+  private static SimulatingJvm jvm;
+
+  @BeforeAll
+  static void start() throws IOException {
+    jvm = new SimulatingJvm(directory);
+  }
+
+  @AfterAll
+  static void end() {
+    jvm.close();
+  }
+
+  private static void assertResult(Class<?> scenes, String scene, String start) throws IOException {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Played played = jvm.play(scenes, scene, seed);
+      assertThat(played.result()).as("seed %d", seed).startsWith(start);
+      assertThat(played.doubts()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      sleepForADay     | 24
+      waitAndNotify    | told
+      timeOutAFuture   | late
+      loseAnUpdate     | true
+      keepStaticsApart | [first] [[second], nobody]
+      kill             | 137 []
+      terminate        | 143 [hook]
+      pause            | 2 3
+      shiftAClock      | 3
+      spinUntilATimer  | left
+      pollInVain       | true true
+      """)
+  void shouldRunThreadsAsAMachineDoes(String scene, String result) throws IOException {
+    assertResult(ThreadScenes.class, scene, result);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      echo                | true
+      writeToAPausedPeer  | true
+      readFromAKilledPeer | -1
+      readFromASilentPeer | java.net.SocketTimeoutException
+      dialNobody          | java.net.ConnectException
+      openADatagramSocket | java.io.IOException: UDP is not simulated
+      startAChild         | java.io.IOException: A simulated process cannot start
+      """)
+  void shouldConnectProcessesAsTcpDoesAndReachNothingReal(String scene, String result)
+      throws IOException {
+    assertResult(NetworkScenes.class, scene, result);
+  }
+
+  @Test
+  void shouldRepeatASeedInAColdJvmAndNoOtherSeed() throws IOException {
+    Played other = jvm.play(ThreadScenes.class, "race", 8);
+    Played warm = jvm.play(ThreadScenes.class, "race", 7);
+    try (SimulatingJvm cold = new SimulatingJvm(directory)) {
+      assertThat(cold.play(ThreadScenes.class, "race", 7)).isEqualTo(warm);
+    }
+    assertThat(other.result()).isNotEqualTo(warm.result());
+    assertThat(other.fingerprint()).isNotEqualTo(warm.fingerprint());
+  }
+
+  @Test
+  void shouldDoubtATrialInWhichItHeldWorkBack() throws IOException {
+    assertThat(jvm.play(ThreadScenes.class, "workForLong", 1).doubts())
+        .contains("ThreadScenes.workForLong", "held it back");
+  }
+
+  @Test
+  void shouldEndATrialInWhichAllThreadsWait() throws IOException {
+    try (SimulatingJvm spoilt = new SimulatingJvm(directory)) {
+      assertThat(spoilt.play(ThreadScenes.class, "deadlock", 1).doubts()).contains("wait for ever");
+    }
+  }
+}
