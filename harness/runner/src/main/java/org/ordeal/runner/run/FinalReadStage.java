@@ -20,7 +20,6 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.NodeState;
-import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.NodeKind;
@@ -42,7 +41,6 @@ import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.RunStage;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
-import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.verdict.findings.Traces;
 import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.workloads.client.ClusterAccess;
@@ -247,15 +245,10 @@ record FinalReadStage(
     facts.unrecoveredSince("This showed when all brokers were restarted after the final read.");
   }
 
-  /** Returns what a broker no longer serves, if a known defect may only have hidden it. */
+  /** Returns the messages that a broker no longer serves. */
   private Set<String> goneAfterRestart() throws IOException {
-    boolean mayHide =
-        KnownDefects.of(plan.traits(), plan.configuration()).stream()
-            .flatMap(defect -> defect.signatures().runs().stream())
-            .anyMatch(signature -> signature.anomalies().contains(AnomalyKind.GONE_AFTER_RESTART));
-    return mayHide
-        ? MissingMessages.afterRestart(facts.history(clock.startMillis()).only(_ -> true)).values()
-        : Set.of();
+    return MissingMessages.afterRestart(facts.history(clock.startMillis()).only(_ -> true))
+        .values();
   }
 
   /**

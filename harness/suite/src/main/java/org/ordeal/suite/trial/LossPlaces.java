@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.function.Supplier;
 import org.ordeal.checks.explanation.DurableCopies;
 import org.ordeal.gate.LossPlace;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Incident;
 import org.ordeal.history.format.HistorySource;
@@ -41,7 +42,10 @@ final class LossPlaces {
     if (send == null) {
       return LossPlace.NONE;
     }
-    if (send.message().inFiles() || history.get().survived(send.message())) {
+    // The final read says nothing about the logs after the closing restart.
+    boolean served =
+        missing.kind() != AnomalyKind.GONE_AFTER_RESTART && history.get().survived(send.message());
+    if (served || send.message().inFiles()) {
       return LossPlace.STILL_IN_LOG;
     }
     if (!(history.get().durableTimes() instanceof DurableCopies copies)) {

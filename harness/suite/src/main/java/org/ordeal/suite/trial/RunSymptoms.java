@@ -47,6 +47,7 @@ final class RunSymptoms {
       EnumSet.of(
           AnomalyKind.LOST,
           AnomalyKind.UNREADABLE,
+          AnomalyKind.GONE_AFTER_RESTART,
           AnomalyKind.COMMITTED_MISSING,
           AnomalyKind.NEVER_ASKED);
 
