@@ -36,7 +36,7 @@ public record Backlog(
     parts.add(Plurals.counted(sum(queues, Backlog::waiting), "message") + " waiting");
     addIfAny(parts, "%d blocked by damage", sum(queues, Backlog::blocked));
     addIfAny(parts, "%d gone", sum(queues, Backlog::gone));
-    addIfAny(parts, "skips the next %d", sum(queues, Backlog::skipped));
+    addIfAny(parts, "may skip the next %d", sum(queues, Backlog::skipped));
     return String.join(", ", parts);
   }
 

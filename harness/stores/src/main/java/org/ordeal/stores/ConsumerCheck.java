@@ -76,14 +76,14 @@ record ConsumerCheck(StoreScan store, List<StoreScan> replicas, boolean slave) {
       long from = Math.max(one.offset(), queue.firstOffset);
       long left = Math.max(0, queue.nextOffset - from);
       long blocked = closed ? left : Math.min(left, store.found.blockedFrom(name, from));
-      long inWheel = one.topic().equals(TimerScan.TOPIC) ? store.pendingTimers : 0;
+      boolean timers = one.topic().equals(TimerScan.TOPIC);
       store.backlogs.add(
           new Backlog(
               one.consumer(),
               name,
               one.offset(),
-              left - blocked + inWheel,
-              blocked,
+              left - blocked + (timers ? store.pendingTimers : 0),
+              blocked + (timers ? store.blockedTimers : 0),
               gone(one, queue),
               skipped));
     } else if (skipped > 0) {

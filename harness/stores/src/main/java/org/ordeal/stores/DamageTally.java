@@ -31,6 +31,7 @@ final class DamageTally {
 
   final Map<DamageKind, Map<String, Affected>> damages = new EnumMap<>(DamageKind.class);
   final Set<String> notes = new TreeSet<>();
+  final List<String> doubts = new ArrayList<>();
   final Set<String> unread = new TreeSet<>();
 
   /** The furthest position of the log to which a wrong queue entry reaches. */

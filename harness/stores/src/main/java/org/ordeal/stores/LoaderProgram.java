@@ -226,8 +226,9 @@ public final class LoaderProgram {
   private void save(Object owner) throws ReflectiveOperationException {
     Class<?> table = Class.forName(APACHE + "common.ConfigManager");
     for (Field field : owner.getClass().getDeclaredFields()) {
-      Object value = table.isAssignableFrom(field.getType()) ? read(owner, field.getName()) : null;
-      if (value != null) {
+      // Some releases declare a table by an interface, so the value decides.
+      Object value = read(owner, field.getName());
+      if (table.isInstance(value)) {
         File file = new File((String) get(value, "configFilePath"));
         boolean _ = file.setLastModified(0);
         call(value, "persist");

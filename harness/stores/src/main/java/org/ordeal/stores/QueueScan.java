@@ -50,6 +50,16 @@ final class QueueScan {
   /** The first blank entry of the last three files, where {@code ConsumeQueue.recover} stops. */
   final long end;
 
+  /** The entries beyond the end of the log, which a start drops; set by {@link #finish}. */
+  long droppedEntries;
+
+  /**
+   * True if the next start appends the message of offset 0 once more, in place of that of {@link
+   * #end}. {@code ConsumeQueue.putMessagePositionInfo} knows a repeat by the last entry that the
+   * recovery has read, or else by an offset above 0.
+   */
+  private boolean repeatsFirst;
+
   private long cursor;
   private long lastOffset = -1;
 
@@ -99,6 +109,7 @@ final class QueueScan {
       return;
     }
     long offset = message.offset();
+    repeatsFirst |= offset == 0 && end > 0 && dispatched == 0 && store.recoveryDispatches(position);
     QueueSlot found = offset < end ? at(offset) : new QueueSlot(0, 0, 0);
     // Delays keep a time in place of the hash, and extended queues an address.
     boolean hashed = !topic.equals(StoreMetadata.DELAYS) && found.tag > Long.MIN_VALUE / 2;
@@ -148,7 +159,10 @@ final class QueueScan {
       store.found.wrongEnd.accumulate(found.position + found.size);
     } else if (served.filter(other -> other.offset() == offset).isPresent()) {
       store.found.add(DamageKind.REUSED_OFFSET, message, position);
-    } else if (offset < end || position < dispatched || !store.willDispatch(position)) {
+    } else if (offset < end
+        || (offset == end && repeatsFirst)
+        || position < dispatched
+        || !store.willDispatch(position)) {
       store.found.add(DamageKind.HIDDEN_MESSAGE, message, position);
     }
   }
@@ -175,6 +189,7 @@ final class QueueScan {
     nextOffset = Math.max(cursor, lastOffset + 1);
     firstOffset = Math.min(firstOffset, nextOffset);
     if (cursor < end && !store.running) {
+      droppedEntries = end - cursor;
       store.found.notes.add("The next start drops queue entries beyond the end of the log.");
     }
     if (recreated) {

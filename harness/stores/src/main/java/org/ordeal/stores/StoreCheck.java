@@ -1,5 +1,7 @@
 package org.ordeal.stores;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.stores.StoreReport.StoreDamage;
 import org.ordeal.stores.StoreReport.StoredAt;
@@ -30,6 +33,7 @@ public final class StoreCheck {
   /** A slave copies the topics of its master at least once in this time. */
   private static final long TOPIC_COPY_MILLIS = 120_000;
 
+  private static final int MAX_NAMED = 5;
   private static final int PROGRESS_SHIFT = 30;
   private static final Pattern OF_SYSTEM =
       Pattern.compile("(?i).*(rmq_sys_|SCHEDULE_TOPIC_|%RETRY%).*");
@@ -101,6 +105,7 @@ public final class StoreCheck {
         new ConsumerCheck(store, scans, check.isSlave(store)).run();
         check.checkTopics(store);
         check.checkRecreatedTopics(store);
+        check.checkCutEnd(store);
         store.askForOtherFolders();
       }
       scans.forEach(store -> check.reports.add(check.report(store)));
@@ -247,6 +252,32 @@ public final class StoreCheck {
     return Optional.empty();
   }
 
+  /** No file tells whether the unsynced end of a log was acknowledged before a crash took it. */
+  private void checkCutEnd(StoreScan store) {
+    List<QueueScan> cut =
+        store.queues.values().stream().filter(queue -> queue.droppedEntries > 0).toList();
+    if (cut.isEmpty()
+        || !store.metadata.crashed
+        || stores.stream().anyMatch(other -> other.end >= store.dispatched)) {
+      return;
+    }
+    String places =
+        cut.stream()
+            .limit(MAX_NAMED)
+            .map(
+                queue ->
+                    "%s from offset %d".formatted(queue.name, queue.end - queue.droppedEntries))
+            .collect(joining(", "));
+    store.found.doubts.add(
+        "The crash has cut the log at position %d, so the next start drops %s: %s%s. The checkpoint does not cover them. With ASYNC_FLUSH or DLedger, they may have been acknowledged; another replica may have them."
+            .formatted(
+                store.end,
+                Plurals.counted(
+                    cut.stream().mapToLong(queue -> queue.droppedEntries).sum(), "message"),
+                places,
+                cut.size() > MAX_NAMED ? ", ..." : ""));
+  }
+
   /** Slaves and recoveries keep the queues of deleted topics, so a queue alone proves no loss. */
   private void checkTopics(StoreScan store) {
     Set<String> unknown = new TreeSet<>();
@@ -315,6 +346,7 @@ public final class StoreCheck {
         store.messages,
         List.copyOf(damages),
         List.copyOf(store.backlogs),
+        List.copyOf(store.found.doubts),
         List.copyOf(store.found.notes),
         List.copyOf(store.found.unread));
   }

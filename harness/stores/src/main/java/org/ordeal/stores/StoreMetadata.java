@@ -179,8 +179,10 @@ final class StoreMetadata {
     boolean bothEmpty =
         file.state() == ConfigState.EMPTY
             && Files.exists(file.path().resolveSibling(file.name() + ".bak"));
+    // The progress of delays matters only if one was due, which ConsumerCheck works out.
+    boolean unreadable = file.state() == ConfigState.BROKEN && !file.name().equals(DELAY_OFFSETS);
     return file.state() == ConfigState.REFUSED
-        || (ESSENTIAL.contains(file.name()) && (bothEmpty || file.state() == ConfigState.BROKEN));
+        || (ESSENTIAL.contains(file.name()) && (bothEmpty || unreadable));
   }
 
   Stream<String> topicNames() {

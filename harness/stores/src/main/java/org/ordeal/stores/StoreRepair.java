@@ -52,8 +52,7 @@ public final class StoreRepair implements AutoCloseable {
           DamageKind.WRONG_FILE_SIZE,
           DamageKind.WRONG_FILE_TYPE,
           DamageKind.STRAY_FILE,
-          DamageKind.EMPTY_FILE,
-          DamageKind.BROKEN_CONFIG);
+          DamageKind.EMPTY_FILE);
 
   private final StoreCheck before;
   private final Consumer<String> progress;
@@ -258,11 +257,15 @@ public final class StoreRepair implements AutoCloseable {
       List<Backlog> queues = is.getOrDefault(consumer, List.of());
       String from = was.containsKey(consumer) ? Backlog.describe(was.get(consumer)) : "no progress";
       String to = Backlog.describe(queues);
-      long passed = Backlog.sum(queues, one -> passed(oldScan, one) - passed(nowScan, one));
+      // The wheel keeps the timers that it has taken from its queue, so they are not passed.
+      long passed =
+          Backlog.sum(
+              queues.stream().filter(one -> !one.queue().startsWith(TimerScan.TOPIC)).toList(),
+              one -> passed(oldScan, one) - passed(nowScan, one));
       if (!from.equals(to) || passed > 0) {
         String rewind =
             passed > 0
-                ? " It has already passed %s, and gets those only if it is set back."
+                ? " Its offset is beyond %s: if it skipped them, set it back to get them."
                     .formatted(Plurals.counted(passed, "restored message"))
                 : "";
         effects.add(
@@ -280,7 +283,10 @@ public final class StoreRepair implements AutoCloseable {
   }
 
   private static String servedBefore(StoreScan store, Set<DamageKind> damage) {
-    if (!Collections.disjoint(damage, FATAL)) {
+    boolean refused =
+        store.metadata.configs.values().stream()
+            .anyMatch(file -> file.state() == ConfigFile.ConfigState.REFUSED);
+    if (refused || !Collections.disjoint(damage, FATAL)) {
       return "the broker could not run";
     }
     boolean certain = Collections.disjoint(damage, UNSAFE);

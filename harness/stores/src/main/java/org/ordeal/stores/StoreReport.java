@@ -18,6 +18,7 @@ import org.ordeal.history.text.Plurals;
  *
  * @param messages intact records of the log
  * @param backlogs what each consumer has not taken yet, by queue
+ * @param doubts sentences on messages that are gone, and may never have been acknowledged
  * @param notes sentences on what is no damage, such as what the next start repairs
  * @param unread parts of the store that were not examined
  */
@@ -26,6 +27,7 @@ public record StoreReport(
     long messages,
     List<StoreDamage> damages,
     List<Backlog> backlogs,
+    List<String> doubts,
     List<String> notes,
     List<String> unread) {
   private static final int MAX_LINES = 10;
@@ -72,17 +74,29 @@ public record StoreReport(
     }
   }
 
-  /** Returns the verdict, which is unknown if a log, queues or metadata were not read. */
+  /**
+   * Returns the verdict, which is unknown after a doubt, or if a log, queues or metadata were not
+   * read.
+   */
   @JsonProperty
   public Verdict verdict() {
-    return Verdict.of(!damages.isEmpty(), unread.stream().anyMatch(DamageTally::isEssential));
+    return Verdict.of(
+        !damages.isEmpty(),
+        !doubts.isEmpty() || unread.stream().anyMatch(DamageTally::isEssential));
   }
 
   /** Returns the report for a console. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    String state = damages.isEmpty() ? "pass: no damage" : "fail: damaged";
-    state = verdict() == Verdict.UNKNOWN ? "unknown: only a part was read" : state;
+    String state =
+        switch (verdict()) {
+          case PASS -> "pass: no damage";
+          case FAIL -> "fail: damaged";
+          case UNKNOWN ->
+              doubts.isEmpty()
+                  ? "unknown: only a part was read"
+                  : "unknown: the newest messages are gone";
+        };
     lines.add("%s: %s (%s).".formatted(store, state, Plurals.counted(messages, "message")));
     for (DamageKind kind : damages.stream().map(StoreDamage::kind).distinct().toList()) {
       List<StoreDamage> alike = damages.stream().filter(one -> one.kind == kind).toList();
@@ -92,8 +106,9 @@ public record StoreReport(
         lines.add("    --json lists %d more.".formatted(alike.size() - MAX_LINES));
       }
     }
+    doubts.forEach(doubt -> lines.add("  " + doubt));
     addConsumers(lines);
-    if (!damages.isEmpty()) {
+    if (!damages.isEmpty() || !doubts.isEmpty()) {
       lines.add("  Copy the store before you start its broker: a start may truncate the log.");
     }
     notes.forEach(note -> lines.add("  note: " + note));

@@ -63,6 +63,9 @@ final class StoreScan {
   long pendingTimers;
   long expiredTimers;
 
+  /** Timers in the wheel whose messages are in a broken part of the log. */
+  long blockedTimers;
+
   /** True if a start could not restore the slots of all pending timers from the timer log. */
   boolean needsWheel;
 
@@ -162,11 +165,16 @@ final class StoreScan {
             || running
             || (recovered && metadata.queuedPosition > 0 && log.header == 0);
     boolean will =
-        (metadata.crashed && recovered) || (position >= dispatched && (unconfirmed || resumed));
+        recoveryDispatches(position) || (position >= dispatched && (unconfirmed || resumed));
     if (will && !running) {
       found.notes.add("The next start adds the newest messages of the log to their queues.");
     }
     return will;
+  }
+
+  /** Returns whether the recovery from a crash dispatches the record at a position again. */
+  boolean recoveryDispatches(long position) {
+    return metadata.crashed && position >= recoveredFrom;
   }
 
   /** Reads the log, and passes each intact record on with its position. */

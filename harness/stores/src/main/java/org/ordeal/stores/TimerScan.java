@@ -117,8 +117,13 @@ final class TimerScan {
       // The wheel takes its whole queue again, so the queue counts its timers.
       repeated += !deleted && dueMillis < store.newestMillis - SAVE_MILLIS ? 1 : 0;
     } else if ((entry.getInt(12) & CANCELS) == 0) {
-      store.expiredTimers += deleted ? 1 : 0;
-      store.pendingTimers += deleted ? 0 : 1;
+      if (deleted) {
+        store.expiredTimers++;
+      } else if (store.isBroken(entry.getLong(28))) {
+        store.blockedTimers++;
+      } else {
+        store.pendingTimers++;
+      }
       store.needsWheel |= log.endOfFile(position) <= checkpoint.getLong(8) - log.fileBytes;
     }
   }

@@ -67,6 +67,15 @@ class ConsumerCheckTest {
   }
 
   @Test
+  void shouldPromiseNoTimerWhoseMessageIsInAnAbsentFile() throws IOException {
+    delete("commitlog/00000000000000016384");
+    assertThat(report().lines())
+        .contains(
+            "  delay level 18: 4 messages waiting, 1 blocked by damage.",
+            "  timers: 4 messages waiting, 1 blocked by damage.");
+  }
+
+  @Test
   void shouldCountOnlyTheDamageThatIsAheadOfAGroup() throws IOException {
     Path file = root.resolve("consumequeue/orders/0/00000000000000000000");
     byte[] entries = Files.readAllBytes(file);
@@ -87,6 +96,35 @@ class ConsumerCheckTest {
         .singleElement()
         .asString()
         .contains("LOST_PROGRESS", "audit, shop", "171 messages");
+  }
+
+  @Test
+  void shouldNotPassAStoreWhoseNextStartDropsMessagesUnlessAReplicaHasThem(@TempDir Path other)
+      throws IOException {
+    Files.write(root.resolve("commitlog/00000000000000040960"), new byte[8192]);
+    Files.write(root.resolve("checkpoint"), new byte[4096]);
+    Files.writeString(root.resolve("abort"), "1");
+    assertThat(report().verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(report().doubts()).singleElement().asString().contains("orders/0 from offset 81");
+
+    List<StoreSource> group = List.of(RealStores.sound("5.5.1", other), store);
+    assertThat(RealStores.check(group).reports().getLast().verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shouldMissTheMessageWhosePlaceARecoveryGivesToTheFirstOfItsQueue(@TempDir Path old)
+      throws IOException {
+    store = RealStores.sound("4.9.7", old);
+    Files.write(old.resolve("consumequeue/orders/1/00000000000000000800"), new byte[400]);
+    Files.writeString(old.resolve("abort"), "1");
+    assertThat(report().damages()).singleElement().asString().contains("HIDDEN", "offset 40 ");
+  }
+
+  @Test
+  void shouldMissNothingInABrokenFileOfDelaysThatAreNotDue() throws IOException {
+    delete("config/delayOffset.json.bak");
+    Files.writeString(root.resolve("config/delayOffset.json"), "{\"offs");
+    assertThat(kinds()).isEmpty();
   }
 
   @Test

@@ -84,12 +84,20 @@ class RepairTrialIT {
         .isZero();
 
     StoreScan store = RealStores.check(stores).stores.get(repaired);
-    Map<String, String> sizes = new HashMap<>();
-    store.inventory.sizes.forEach((part, size) -> sizes.put(part.key, size.toString()));
-    try (RealBroker broker = new RealBroker(store.source, sizes, work.resolve("home"))) {
+    Map<String, String> settings = new HashMap<>();
+    store.inventory.sizes.forEach((part, size) -> settings.put(part.key, size.toString()));
+    try (RealBroker broker = new RealBroker(store.source, settings, work.resolve("home"))) {
       broker.awaitStart();
-      assertThat(broker.consume("newcomer", queue, 0)).hasSize(messages);
-      assertThat(broker.send(queue, Map.of())).isEqualTo(end);
+      // Delayed messages of these old stores are due, and follow the promised ones.
+      assertThat(broker.consume("newcomer", queue, 0))
+          .filteredOn(offset -> offset < end)
+          .hasSize(messages);
+      long delayed =
+          store.backlogs.stream()
+              .filter(one -> one.queue().startsWith(StoreMetadata.DELAYS))
+              .mapToLong(Backlog::waiting)
+              .sum();
+      assertThat(broker.send(queue, Map.of())).isBetween(end, end + delayed);
       for (Backlog one : store.backlogs) {
         assertThat(one.skipped() + one.blocked()).as("%s", one).isZero();
         if (!StoreCheck.isOfSystem(one.queue())) {

@@ -69,7 +69,7 @@ class StoreRepairTest {
     assertThat(plan(store).effects().getFirst())
         .contains(
             "group G: 20 messages waiting (before: 0 messages waiting, 20 blocked by damage)",
-            "passed 10 restored");
+            "beyond 10 restored");
     assertRepaired(store);
     assertThat(last).hasBinaryContent(entries);
     assertThat(runScript()).as("a second time").isOne();
@@ -126,7 +126,7 @@ class StoreRepairTest {
             .text(
                 "config/consumerOffset.json",
                 "{\"offsetTable\":{\"T@F\":{1:5},\"T@G\":{0:3,1:35}}}");
-    assertThat(plan(store).effects().getFirst()).contains("group G", "skips the next 5");
+    assertThat(plan(store).effects().getFirst()).contains("group G", "may skip the next 5");
     assertRepaired(store);
     assertThat(store.root.resolve("config/consumerOffset.json"))
         .hasContent("{\"offsetTable\":{\"T@F\":{1:5},\"T@G\":{0:3,1:30}}}");
