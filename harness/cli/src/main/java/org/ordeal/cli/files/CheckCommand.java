@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Checks a broker's store for damage, a stored run again, or any history.",
-      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Further folders of a commit log follow their store, and the brokers' property files may follow too. No store is written. Exit code 1 means damage, and 2 unread queues or metadata; see the how-to 'After an incident'.",
+      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Further folders of a commit log follow their store, and the brokers' property files may follow too. No store is written. Exit code 1 means damage, and 2 unread parts or messages in doubt; see the how-to 'After an incident'.",
       "A history is a file in JSON lines, in Jepsen's EDN or its history.txt, plain or gzip, or a"
           + " directory with one, such as a run or a store of Jepsen's. Without --model, a run is checked again by the checks of its workload, and its"
           + " verdict is derived again."
