@@ -3,9 +3,13 @@ package org.ordeal.cluster;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec.Servers;
 
 /** The runtimes that this class path offers. */
 public final class Runtimes {
+
+  /** The system property that is true in a JVM that simulates. */
+  public static final String SIMULATING = "ordeal.simulating";
 
   private Runtimes() {}
 
@@ -22,5 +26,10 @@ public final class Runtimes {
    */
   public static ClusterRuntime named(String name) {
     return UsageException.named("runtime", name, all(), ClusterRuntime::name);
+  }
+
+  /** Returns the runtime that starts nodes beside the caller: processes, unless it is simulated. */
+  public static ClusterRuntime local() {
+    return named(Boolean.getBoolean(SIMULATING) ? Servers.SIMULATION : "process");
   }
 }

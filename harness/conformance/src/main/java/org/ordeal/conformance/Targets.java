@@ -125,7 +125,7 @@ public final class Targets {
     }
     settings.putAll(properties);
     settings.keySet().removeIf(AccessSettings::isSwitch); // The cases are unsigned, byte for byte.
-    return Runtimes.named("process")
+    return Runtimes.local()
         .launch(
             new Launch(
                 system,

@@ -13,13 +13,13 @@ import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.process.LoopbackProxies;
 import org.ordeal.cluster.process.SlotAddresses;
 import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.cluster.runtime.NodeSoftware;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
-import org.ordeal.cluster.simulation.worker.WorkerMain;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
@@ -61,7 +61,7 @@ public final class SimulationRuntime implements ClusterRuntime {
 
   @Override
   public RunningCluster launch(Launch launch) throws ClusterException, InterruptedException {
-    if (!Boolean.getBoolean(WorkerMain.SIMULATING)) {
+    if (!Boolean.getBoolean(Runtimes.SIMULATING)) {
       throw new ImpossibleException(
           "A simulated cluster exists only within a run: this command needs --runtime process or container.");
     }

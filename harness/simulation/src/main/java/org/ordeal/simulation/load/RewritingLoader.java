@@ -26,8 +26,12 @@ public final class RewritingLoader extends URLClassLoader {
   private final StaticIsolation isolation;
 
   public RewritingLoader(List<Path> classPath, LoadPolicy policy) {
-    super(
-        classPath.stream().map(RewritingLoader::url).toArray(URL[]::new), getPlatformClassLoader());
+    this(classPath, policy, getPlatformClassLoader());
+  }
+
+  /** Makes a loader that shares the classes of a parent with other programs. */
+  public RewritingLoader(List<Path> classPath, LoadPolicy policy, ClassLoader parent) {
+    super(classPath.stream().map(RewritingLoader::url).toArray(URL[]::new), parent);
     this.policy = policy;
     this.isolation = new StaticIsolation(policy, this::read);
   }

@@ -13,17 +13,28 @@ public final class ProgramLoaders {
 
   private static final Map<List<Path>, ClassLoader> LOADERS = new HashMap<>();
 
+  private static final Map<String, ClassLoader> ROCKS_DB_LOADERS = new HashMap<>();
+
   private ProgramLoaders() {}
 
   /** Prepares the loader of a class path before a trial, unless there is one. */
   public static ClassLoader prepare(List<Path> classPath, RocketmqPolicy policy) {
     ClassLoader loader = LOADERS.get(classPath);
     if (loader == null) {
-      loader = new RewritingLoader(classPath, policy);
-      RocksDbHandles.loadLibrary(loader);
+      loader = new RewritingLoader(classPath, policy, parentOf(classPath));
       LOADERS.put(List.copyOf(classPath), loader);
     }
     return loader;
+  }
+
+  /** Builds share their RocksDB: two copies of its native library crash a JVM that uses both. */
+  private static ClassLoader parentOf(List<Path> classPath) {
+    return RocksDbHandles.jarIn(classPath)
+        .map(
+            jar ->
+                ROCKS_DB_LOADERS.computeIfAbsent(
+                    RocksDbHandles.versionOf(jar), _ -> RocksDbHandles.loaderOf(jar)))
+        .orElse(ClassLoader.getPlatformClassLoader());
   }
 
   /** Returns a loader that was prepared. */

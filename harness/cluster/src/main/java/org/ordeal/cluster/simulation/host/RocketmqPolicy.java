@@ -108,6 +108,9 @@ public enum RocketmqPolicy implements LoadPolicy {
     if (type.startsWith("com/alibaba/fastjson2/") && type.contains("erCreator")) {
       return method.equals("createObjectReader") || method.equals("createObjectWriter");
     }
+    if (type.startsWith("org/rocksdb/")) {
+      return method.equals("loadLibrary");
+    }
     return type.endsWith("org/slf4j/LoggerFactory") && method.equals("performInitialization");
   }
 

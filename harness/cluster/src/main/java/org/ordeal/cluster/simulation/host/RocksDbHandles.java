@@ -1,6 +1,9 @@
 package org.ordeal.cluster.simulation.host;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -9,6 +12,7 @@ import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.ordeal.simulation.kernel.SimulatedProcess;
+import org.ordeal.simulation.load.RewritingLoader;
 
 /**
  * RocksDB, which each broker of Apache RocketMQ 5.5 opens whatever its settings. It is real, with
@@ -18,13 +22,34 @@ public final class RocksDbHandles {
 
   private RocksDbHandles() {}
 
-  /** Loads the native library outside a trial, since its initializer waits for a child process. */
-  static void loadLibrary(ClassLoader loader) {
+  /** Returns the jar of RocksDB in a class path. */
+  public static Optional<Path> jarIn(List<Path> classPath) {
+    return classPath.stream()
+        .filter(
+            jar ->
+                String.valueOf(jar.getFileName()).matches("(rocksdbjni|rocketmq-rocksdb)-.*\\.jar"))
+        .findFirst();
+  }
+
+  /** Returns a name that the copies of a jar have in common. */
+  public static String versionOf(Path jar) {
+    return jar.getFileName() + " " + jar.toFile().length();
+  }
+
+  /**
+   * Returns a loader of a jar. It has found the name of the library, which takes a child process.
+   */
+  static ClassLoader loaderOf(Path jar) {
+    ClassLoader loader = new RewritingLoader(List.of(jar), RocketmqPolicy.BUILD);
     try {
-      Class.forName("org.rocksdb.RocksDB", true, loader).getMethod("loadLibrary").invoke(null);
-    } catch (ReflectiveOperationException | LinkageError none) {
-      // The build has no RocksDB, or will say itself why it does not load.
+      loader
+          .loadClass("org.rocksdb.util.Environment")
+          .getMethod("getJniLibraryName", String.class)
+          .invoke(null, "rocksdb");
+    } catch (ReflectiveOperationException | LinkageError unusable) {
+      // The build will say itself why RocksDB does not load.
     }
+    return loader;
   }
 
   static void adapt(ClassNode type) {

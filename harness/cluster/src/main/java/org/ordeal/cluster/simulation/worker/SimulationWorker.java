@@ -17,7 +17,9 @@ import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.simulation.host.RocksDbHandles;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.simulation.patch.JdkPatch;
 
@@ -65,7 +67,7 @@ final class SimulationWorker {
           "-Dio.netty.machineId=02:00:00:00:00:01",
           "-Dio.netty.processId=1",
           "-Dslf4j.internal.verbosity=ERROR",
-          "-D" + WorkerMain.SIMULATING + "=true");
+          "-D" + Runtimes.SIMULATING + "=true");
 
   private final Path directory;
   private final Process process;
@@ -94,7 +96,7 @@ final class SimulationWorker {
     return directory.resolve("errors.txt");
   }
 
-  /** Returns whether it can run an order: it never loads a build a second time. */
+  /** Returns whether it can run an order: it loads no build twice, and adds no second RocksDB. */
   boolean accepts(TrialOrder order) {
     Map<List<String>, String> all = new HashMap<>(digestsByBuild);
     for (int i = 0; i < order.builds().size(); i++) {
@@ -103,7 +105,16 @@ final class SimulationWorker {
         return false;
       }
     }
-    return process.isAlive() && trials < MAX_TRIALS && all.size() <= MAX_BUILDS;
+    long rocksDbs =
+        all.keySet().stream()
+            .flatMap(build -> RocksDbHandles.jarIn(build.stream().map(Path::of).toList()).stream())
+            .map(RocksDbHandles::versionOf)
+            .distinct()
+            .count();
+    return process.isAlive()
+        && trials < MAX_TRIALS
+        && all.size() <= MAX_BUILDS
+        && (rocksDbs <= 1 || all.size() == digestsByBuild.size());
   }
 
   /** Runs a trial, and passes its events on. After an exception or a broken trial, end it. */

@@ -34,9 +34,6 @@ import org.ordeal.simulation.kernel.SimulatedThread;
  */
 public final class WorkerMain {
 
-  /** The system property that is true in a worker. */
-  public static final String SIMULATING = "ordeal.simulating";
-
   /** The directory of each trial as its processes see it: a path must not depend on the store. */
   public static final Path ROOT = Path.of("/proc/self/cwd/run");
 
