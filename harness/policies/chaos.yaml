@@ -11,7 +11,7 @@ guarantees:
     flush: sync
     workload: linearizability
     rate: 50
-    faults: [partition, disk-link, kill, 'power-loss:all']
+    faults: [partition, disk-link, kill]
     knossos: true
   - name: async
     flush: async
@@ -19,6 +19,18 @@ guarantees:
     rate: 50
     faults: [partition, disk-link, kill]
     knossos: true
+
+  # The page puts only runs with equal load and faults side by side: this one and the control.
+  - name: sync-power-loss
+    flush: sync
+    workload: linearizability
+    rate: 50
+    faults: ['power-loss:all']
+    knossos: true
+
+  # The latency of warm brokers, without proxies and fault disks.
+  - {name: latency-sync, flush: sync, warm-up: 40s, rate: 100, clients: 1, runtime: process}
+  - {name: latency-async, flush: async, warm-up: 40s, rate: 100, clients: 1, runtime: process}
 
   # What does an acknowledgement wait for: a disk, a majority, or nothing?
   - {name: acks-sync, flush: sync, workload: acknowledgements}
@@ -28,9 +40,8 @@ guarantees:
 controls:
   - name: async-power-loss
     flush: async
-    workload: durability
+    workload: linearizability
     rate: 50
-    clients: 1
     faults: ['power-loss:all@setup=durable']
 
 # None of these weakens a trial: a partition or a kill counts only with its own fail-over.

@@ -288,7 +288,7 @@ public final class TestCommand extends Subcommand {
         variants.stream().map(VariantComparison::forEvents).map(Testbed::planHere).toList();
     variants.forEach(variant -> TestEvent.planSpeed(variant.cluster()));
     console.naming(variants.getFirst().cluster().cluster().names());
-    Testbed testbed = output.testbed();
+    Testbed testbed = output.wholeMachine();
     List<String> names = variants.stream().map(ClusterVariant::name).toList();
     TestedCluster subject = subject(plans, testbed, String.join(" against ", names));
     var comparison =

@@ -11,10 +11,8 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.Runtimes;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
-import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.reports.summary.SummaryRun;
@@ -22,6 +20,7 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.suite.Campaign;
+import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Job;
 import org.ordeal.suite.JobOutcome;
 import org.ordeal.suite.Testbed;
@@ -76,16 +75,7 @@ public final class VariantComparison {
   /** Returns whether there will be simulated trials. */
   public boolean simulates() {
     return !Objects.equals(seeds, 0)
-        && variants.stream().allMatch(one -> canSimulate(forEvents(one)));
-  }
-
-  private static boolean canSimulate(RunSpec spec) {
-    try {
-      Testbed.plan(spec.withCluster(spec.cluster().withRuntime(Servers.SIMULATION)));
-      return Runtimes.named(Servers.SIMULATION).missing().isEmpty();
-    } catch (OrdealException refused) {
-      return false;
-    }
+        && variants.stream().allMatch(one -> Testbed.canSimulate(forEvents(one)));
   }
 
   /** Returns about how long it takes on two processors. */
@@ -154,7 +144,8 @@ public final class VariantComparison {
     int done = 0;
     while (done < wanted && (seeds != null || System.nanoTime() < end)) {
       List<Job<Object>> jobs = new ArrayList<>();
-      int batch = 1;
+      int batch =
+          Math.clamp(testbed.atOnce(Footprint.PROCESSOR) / variants.size(), 1, wanted - done);
       for (int seed = done; seed < done + batch; seed++) {
         for (ClusterVariant variant : variants) {
           RunSpec real = forEvents(variant);

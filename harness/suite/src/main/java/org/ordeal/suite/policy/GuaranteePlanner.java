@@ -29,6 +29,7 @@ import org.ordeal.suite.policy.PlannedRule.PlannedRow;
 import org.ordeal.suite.policy.PlannedRule.PlannedTries;
 import org.ordeal.suite.trial.RequiredFault;
 import org.ordeal.suite.trial.RunScenario;
+import org.ordeal.suite.trial.RunScenario.RunOrigin;
 import org.ordeal.suite.trial.Scenario;
 import org.ordeal.workloads.ApplicationWorkload;
 
@@ -58,6 +59,7 @@ final class GuaranteePlanner {
 
   private static final int RAFT_TRANSITION_RATE = 7;
   private static final Duration MAX_WARM_UP = Duration.ofMinutes(20);
+  private static final Duration SAMPLE_TIME = Duration.ofSeconds(10);
 
   private final GuaranteeRule rule;
   private final Scope scope;
@@ -127,6 +129,22 @@ final class GuaranteePlanner {
   }
 
   PlannedRule plan() {
+    return rule.warmUp().map(this::planLatencySample).orElseGet(this::planTrials);
+  }
+
+  /**
+   * Plans runs without faults and fault disks. No other run stands for them, nor they for another.
+   */
+  private PlannedRule planLatencySample(Duration warmUp) {
+    RunSpec warm = run.withWarmUp(warmUp).withFaults(List.of(), SAMPLE_TIME).withMustTest(Set.of());
+    var _ = context.check(warm);
+    var scenario = new RunScenario(warm, RunOrigin.LATENCY_SAMPLE, List.of(), "");
+    var sample = new PlannedTries(scenario, 1, rule.least(), _ -> true, false);
+    var row = new PlannedRow(RunScenario.ANY_FAULT, true, List.of(sample), _ -> false);
+    return new PlannedRule(rule, cluster, List.of(row), faults, List.of());
+  }
+
+  private PlannedRule planTrials() {
     boolean table = run.load().workload().equals(HoldTrial.NAME);
     if (faults.stream().allMatch(RequiredFault::isMixed)) {
       planWholeRuns(table);

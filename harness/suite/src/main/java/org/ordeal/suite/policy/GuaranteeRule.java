@@ -1,5 +1,6 @@
 package org.ordeal.suite.policy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ public record GuaranteeRule(
 
   static final List<String> KEYS =
       Scope.keys(
-          "keeps knossos trials runs seeds acknowledged bound unavailability exposure quorum-exposure repeats fresh-repeats deliveries-per-message wait fresh-wait p99 slowdown"
+          "keeps knossos trials runs seeds acknowledged bound unavailability exposure quorum-exposure repeats fresh-repeats deliveries-per-message wait fresh-wait p99 slowdown warm-up"
               .split(" "));
   static final List<String> TRANSITION_KEYS =
       Scope.keys().stream()
@@ -52,9 +53,13 @@ public record GuaranteeRule(
 
   static GuaranteeRule of(PolicyEntry entry) {
     Scope scope = Scope.of(entry);
-    var _ = scope.faults(SpecFile.defaults().cluster()); // Reports a wrong name with its line.
+    boolean hasFaults = !scope.faults(SpecFile.defaults().cluster()).isEmpty();
     Optional<Double> bound = entry.share("bound");
     Limits limits = Limits.of(entry);
+    if (entry.millis("warm-up").isPresent() && (hasFaults || !limits.isEmpty())) {
+      throw entry.error(
+          "A rule with 'warm-up' only samples latency, and can have neither faults nor limits. 'p99' and 'slowdown' warm up by themselves.");
+    }
     long trials =
         Math.max(entry.count("trials").orElse(1L), bound.map(Confidence::trialsFor).orElse(1L));
     long tries = Math.max(entry.count("runs").orElse(1L), entry.count("seeds").orElse(1L));
@@ -74,6 +79,11 @@ public record GuaranteeRule(
             ? KnossosUse.REQUIRED
             : entry.flag("knossos").orElse(false) ? KnossosUse.WANTED : KnossosUse.NONE;
     return new GuaranteeRule(scope, least, bound, limits, knossos, false);
+  }
+
+  /** Returns the warm-up of a rule that only samples latency for the summary. */
+  Optional<Duration> warmUp() {
+    return scope.entry().millis("warm-up").map(millis -> Duration.ofMillis(Math.round(millis)));
   }
 
   static GuaranteeRule ofTransitions(PolicyEntry entry) {

@@ -183,7 +183,9 @@ final class RunReading {
           .map(Note::message)
           .findFirst();
     }
-    if (info.spec().load().measuresSpeed() && !info.reachedSteadyState()) {
+    if (info.spec().load().measuresSpeed()
+        && scenario.origin() != RunOrigin.LATENCY_SAMPLE
+        && !info.reachedSteadyState()) {
       return Optional.of("no steady state was reached");
     }
     // What a system does not guarantee of offsets or transactions takes nothing from its messages.

@@ -48,6 +48,8 @@ public record RunScenario(
     ROUNDS,
     /** Any other run that a rule has planned, or that a store has. */
     GENERATED,
+    /** A run without faults after a warm-up. No limit rests on it, so it needs no steady state. */
+    LATENCY_SAMPLE,
     /** A file of the user, which has its own seed. */
     GIVEN
   }
@@ -171,7 +173,8 @@ public record RunScenario(
     if (wholeRun(spec).equals(HoldTrial.NAME)) {
       load = Duration.ofSeconds(25);
     }
-    long warmUp = spec.load().measuresSpeed() ? 120 : 0;
+    long warmUp =
+        spec.load().warmUp() == null ? 0 : Math.min(120, spec.load().warmUp().toSeconds());
     return load.plusSeconds((features ? 45 : 15) + 7L * spec.cluster().brokers().size() + warmUp);
   }
 

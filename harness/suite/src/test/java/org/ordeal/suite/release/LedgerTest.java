@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -54,6 +55,7 @@ class LedgerTest {
 
   private final Interruption interruption = new Interruption();
   private final List<Long> seeds = new CopyOnWriteArrayList<>();
+  private final List<RunPlan> plans = new CopyOnWriteArrayList<>();
   private Consumer<Path> beforeSeal = _ -> {};
 
   private static GateSetup setup() {
@@ -69,6 +71,7 @@ class LedgerTest {
           @Override
           public RunOutcome execute(RunPlan plan, Invocation invocation, Progress listener) {
             Path source = runs[Math.min(seeds.size(), runs.length - 1)];
+            plans.add(plan);
             seeds.add(plan.request().seed());
             try {
               return sealedCopy(source, plan.request(), invocation.store());
@@ -97,6 +100,35 @@ class LedgerTest {
     Results results = JudgedRun.of(run.path()).results();
     var _ = Seal.write(run.path(), results.verdict(), List.of(), files);
     return new RunOutcome(run, results, ExitCode.of(results.verdict()));
+  }
+
+  @Test
+  void shouldSampleLatencyWithoutFaultsAndWithoutASteadyState() throws Exception {
+    GateSetup sample = GateSetup.rule("flush: sync, warm-up: 40s").testing("reference");
+    Path unsteady = scratch.resolve("unsteady");
+    Files.createDirectories(unsteady);
+    for (String name : List.of("run.json", "evidence.json", "history.jsonl.gz")) {
+      Files.copy(SOUND.resolve(name), unsteady.resolve(name));
+    }
+    RunDirectory run = new RunDirectory(unsteady);
+    RunSpec warm = run.info().spec().withWarmUp(Duration.ofSeconds(40));
+    run.write(run.info().with(warm, run.info().criteria()));
+
+    GateReport report = complete(sample, scratch.resolve("store"), unsteady);
+
+    assertThat(report.rows()).extracting(SummaryRow::status).containsExactly(RowStatus.PASS);
+    assertThat(plans).singleElement().matches(RunPlan::dialsDirectly);
+    assertThat(plans.getFirst().schedule().faults()).isEmpty();
+    assertThat(plans.getFirst().needs().disks()).isNull();
+  }
+
+  @Test
+  void shouldLetNoLatencySampleStandForFaultsOrLimits() {
+    for (String key : List.of("faults: [kill]", "p99: 1s")) {
+      assertThatThrownBy(() -> GateSetup.rule("warm-up: 40s, " + key))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining("neither faults nor limits");
+    }
   }
 
   private static List<Path> files(Path directory) throws IOException {
