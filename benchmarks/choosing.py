@@ -47,10 +47,8 @@ TUNINGS = [
     (30, ["flushCommitLogThoroughInterval=1000"]),
     (30, ["flushCommitLogLeastPages=0"]),
     (30, ["flushCommitLogLeastPages=0", "flushIntervalCommitLog=50"]),
-    (30, ["flushIntervalCommitLog=20000"]),
-    (2, ["flushIntervalCommitLog=20000"]),
 ]
-TUNING_MILLIS = 60_000
+TUNING_MILLIS = {"low": 45_000, "high": 8_000}
 REQUESTS = ["send", "transaction-commit", "send-back", "offset-commit", "create-topic"]
 BUCKET_NANOS = [0, 10e6, 100e6, 1e9, 5e9]
 WORDS = {
@@ -88,18 +86,18 @@ def measure(launcher, store, only):
             if not (place / "finished").exists() and fnmatch.fnmatch(place.name, only):
                 options = "".join(f" --property {one}" for one in properties)
                 execute(launcher, place, f"durability --runtime simulation --system {NEW} --topology single "
-                        f"--flush async --clients 1 --rate {rate}{options}", "--spec", tuning_spec(store, age))
+                        f"--flush async --clients 1 --rate {rate}{options}", "--spec", tuning_spec(store, age, kind))
 
 
-def tuning_spec(store, age):
+def tuning_spec(store, age, kind):
     """Writes a run that ends with a power loss: only this fault sets the write-back age of the disks."""
     attributes = {"data_age_ms": age * 1000, "last_sync_ms": 0, "setup": "durable"}
-    fault = {"atMillis": TUNING_MILLIS, "durationMillis": 1000, "fault": "power-loss", "target": "all",
+    fault = {"atMillis": TUNING_MILLIS[kind], "durationMillis": 1000, "fault": "power-loss", "target": "all",
              "nodes": [], "attributes": attributes}
-    schedule = {"seed": 1, "durationMillis": TUNING_MILLIS + 2000, "faults": [fault]}
+    schedule = {"seed": 1, "durationMillis": TUNING_MILLIS[kind] + 2000, "faults": [fault]}
     spec = json.loads((ROOT / "benchmarks/small-messages.json").read_text()) | {"faults": {"schedule": schedule}}
     store.mkdir(parents=True, exist_ok=True)
-    file = store.resolve() / f"age-{age}.json"
+    file = store.resolve() / f"age-{age}-{kind}.json"
     file.write_text(json.dumps(spec))
     return file
 

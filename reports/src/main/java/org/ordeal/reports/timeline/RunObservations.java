@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ordeal.history.ClusterEvent.ProcessorTime;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
@@ -32,6 +33,14 @@ public final class RunObservations {
   /** Processors that a spinning server uses at least. An idle broker uses about 0.1. */
   private static final double SPINNING = 0.6;
 
+  /**
+   * On a busy machine it gets less: at least this, and one thread waits for a processor in nearly
+   * all the rest of the time.
+   */
+  private static final double SPINNING_IF_STARVED = 0.15;
+
+  private static final double ALWAYS_RUNNABLE = 0.95;
+
   /** Time without load for which it must do so; a JVM that has just started is busy for less. */
   private static final long MIN_IDLE_MILLIS = 8_000;
 
@@ -50,8 +59,18 @@ public final class RunObservations {
   /** False during the start and the warm-up, whose load is not in the history. */
   private boolean loadBegan;
 
-  /** The use of processors in the time until {@code nanos}. */
-  private record CpuSample(long nanos, long millis, double processors, boolean loaded) {
+  /**
+   * The use of processors in the time until {@code nanos}.
+   *
+   * @param waited the largest share of that time in which one thread waited for a processor
+   */
+  private record CpuSample(
+      long nanos, long millis, double processors, double waited, boolean loaded) {
+    boolean busy() {
+      return processors >= SPINNING
+          || (processors >= SPINNING_IF_STARVED && processors + waited >= ALWAYS_RUNNABLE);
+    }
+
     long fromNanos() {
       return nanos - millis * 1_000_000;
     }
@@ -100,7 +119,10 @@ public final class RunObservations {
     servers.forEach(
         (name, samples) -> {
           double processors = (double) used.ranMillis(name) / Math.max(1, used.millis());
-          samples.add(new CpuSample(nanos, used.millis(), processors, loaded));
+          ProcessorTime time = used.processes().get(name);
+          double waited =
+              time == null ? 0 : (double) time.longestMillis() / Math.max(1, used.millis());
+          samples.add(new CpuSample(nanos, used.millis(), processors, waited, loaded));
         });
     loaded = false;
   }
@@ -124,7 +146,7 @@ public final class RunObservations {
   /** Describes the first time in which a server was busy throughout, and long without load. */
   private Optional<String> spin(String server, List<CpuSample> samples) {
     for (int from = 0, to = 0; from < samples.size(); from = ++to) {
-      while (to < samples.size() && samples.get(to).processors >= SPINNING) {
+      while (to < samples.size() && samples.get(to).busy()) {
         to++;
       }
       List<CpuSample> busy = samples.subList(from, to);
@@ -139,9 +161,10 @@ public final class RunObservations {
         return Optional.of(
             String.format(
                 Locale.ROOT,
-                "%s stayed busy without load: it used %.1f processors. That lasted from %s to %s, and began %s.",
+                "%s stayed busy without load: it used %.1f processors%s. That lasted from %s to %s, and began %s.",
                 server,
                 level,
+                level < SPINNING ? ", and waited for more" : "",
                 seconds(busy.get(first).fromNanos()),
                 seconds(busy.getLast().nanos),
                 cause(busy.get(first).nanos)));

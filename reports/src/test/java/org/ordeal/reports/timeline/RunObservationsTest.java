@@ -41,6 +41,21 @@ final class RunObservationsTest {
     assertThat(seen.sentences()).singleElement().asString().contains("ns1", "before any fault");
   }
 
+  /** The figures are of 5.1.0 with rocketmq#7261, beside other work on two processors. */
+  @Test
+  void shouldTellASpinFromIdlenessAndReadsOnABusyMachine() {
+    samples(1, "n0", 500, "send");
+    samples(10, "n0", new ProcessorTime(115, 1_570, 280), "poll");
+    samples(10, "n0", new ProcessorTime(350, 7_600, 1_020), "poll");
+    assertThat(seen.sentences()).isEmpty();
+
+    samples(10, "n0", new ProcessorTime(580, 13_700, 1_860), "poll");
+    assertThat(seen.sentences())
+        .singleElement()
+        .asString()
+        .contains("0.3 processors, and waited for more", "after the fault pause");
+  }
+
   @Test
   void shouldBeQuietAboutAWarmUp() {
     samples(20, "n0", 1_600, "poll");
@@ -80,11 +95,14 @@ final class RunObservationsTest {
   }
 
   private void samples(int count, String process, long ranMillis, String operation) {
+    samples(count, process, new ProcessorTime(ranMillis, 0, 0), operation);
+  }
+
+  private void samples(int count, String process, ProcessorTime time, String operation) {
     for (int i = 0; i < count; i++) {
       second += 2;
       seen.add(
           new Operation(0, second * SECOND, 0, OperationType.OK, operation, null, "q", "n0", null));
-      var time = new ProcessorTime(ranMillis, 0, 0);
       seen.add(second * SECOND, new ProcessorsUsed(2_000, 2, Map.of(process, time)));
     }
   }
