@@ -30,6 +30,11 @@ public final class Runtimes {
 
   /** Returns the runtime that starts nodes beside the caller: processes, unless it is simulated. */
   public static ClusterRuntime local() {
-    return named(Boolean.getBoolean(SIMULATING) ? Servers.SIMULATION : "process");
+    return named(simulating() ? Servers.SIMULATION : "process");
+  }
+
+  /** Returns whether the caller runs inside a simulation. */
+  public static boolean simulating() {
+    return Boolean.getBoolean(SIMULATING);
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.scenes;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -185,6 +186,16 @@ public final class ThreadScenes {
       now = System.nanoTime();
     }
     return (polls < 200) + " " + (longest < 160_000_000);
+  }
+
+  public static Object pollForAStore() throws InterruptedException {
+    ByteBuffer log = ByteBuffer.allocateDirect(Long.BYTES);
+    CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS)
+        .execute(() -> log.putLong(0, System.nanoTime()));
+    while (log.getLong(0) == 0) {
+      Thread.sleep(1);
+    }
+    return System.nanoTime() - log.getLong(0) < 6_000_000;
   }
 
   public static Object deadlock() throws InterruptedException {

@@ -62,6 +62,7 @@ class SimulationTest {
       shiftAClock      | 3
       spinUntilATimer  | left
       pollInVain       | true true
+          pollForAStore    | true
       """)
   void shouldRunThreadsAsAMachineDoes(String scene, String result) throws IOException {
     assertResult(ThreadScenes.class, scene, result);

@@ -224,9 +224,7 @@ public final class RunOptions {
     if (file.startsWith(KnownDefects.SCHEME)) {
       whole = KnownDefects.run(file.substring(KnownDefects.SCHEME.length()));
     } else if (Files.isDirectory(path)) {
-      RunDirectory stored = RunDirectory.existing(path);
-      Schedule executed = ScheduleFile.read(stored.executed());
-      whole = OldStore.asIn(stored.info(), stored.info().spec().withSchedule(executed), executed);
+      whole = repeated(RunDirectory.existing(path));
     } else {
       ObjectNode document = Documents.read(path, ObjectNode.class);
       if (document.has("rounds") || document.has("durationMillis")) {
@@ -245,6 +243,17 @@ public final class RunOptions {
           "--like cannot be combined with this --spec, which has its own cluster.");
     }
     return whole;
+  }
+
+  /** A simulation repeats a run from its seed. A real cluster gets the faults as they came. */
+  private RunSpec repeated(RunDirectory stored) {
+    String runtime =
+        spec.commandLine().getParseResult().matchedOptionValue("--runtime", Servers.SIMULATION);
+    if (stored.info().spec().cluster().simulated() && runtime.equals(Servers.SIMULATION)) {
+      return SpecFile.read(stored.file(SpecFile.NAME));
+    }
+    Schedule executed = ScheduleFile.read(stored.executed());
+    return OldStore.asIn(stored.info(), stored.info().spec().withSchedule(executed), executed);
   }
 
   private static void set(ObjectNode document, String field, @Nullable Object value) {

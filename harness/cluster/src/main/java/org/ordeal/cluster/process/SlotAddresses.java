@@ -6,15 +6,13 @@ import java.util.stream.IntStream;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.faults.PlannedNode;
 
 /** The addresses of a cluster in a slot, as {@link org.ordeal.cluster.process} draws them. */
 public record SlotAddresses(int slot, ClusterSpec spec, Path directory, boolean direct)
     implements Addresses {
-
-  /** The slot of each simulated cluster; no real one gets it. */
-  public static final int SIMULATED = 0;
 
   private static final int UNIQUE_BASE = 11_000;
   private static final int UNIQUE_PER_BROKER = 4;
@@ -102,6 +100,6 @@ public record SlotAddresses(int slot, ClusterSpec spec, Path directory, boolean 
 
   @Override
   public boolean sharesHost(PlannedNode node) {
-    return slot != SIMULATED;
+    return !Runtimes.simulating();
   }
 }

@@ -14,6 +14,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.run.RunSpec.Servers;
 
 /** Checks a machine and reports what can run on it. Leaves nothing behind. */
 public final class Doctor {
@@ -61,6 +62,7 @@ public final class Doctor {
         java(),
         brokerJvm(),
         linux(),
+        simulation(),
         addresses(),
         memory(),
         cache(Machine.cache("slots")),
@@ -88,6 +90,13 @@ public final class Doctor {
                     System.getProperty("os.name"),
                     System.getProperty("os.version"),
                     Runtime.getRuntime().availableProcessors())));
+  }
+
+  private static Diagnosis simulation() {
+    return Runtimes.named(Servers.SIMULATION)
+        .missing()
+        .map(why -> Diagnosis.missing("simulation", why))
+        .orElse(Diagnosis.ok("simulation", "This JDK can simulate clusters."));
   }
 
   private static Diagnosis addresses() {

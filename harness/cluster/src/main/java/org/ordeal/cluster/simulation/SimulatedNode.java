@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.NodeProgram;
@@ -41,6 +42,11 @@ final class SimulatedNode extends ServerNode {
 
   /** Time that a JVM needs before it runs its program. */
   private static final Duration JVM_START = Duration.ofMillis(200);
+
+  /** The frames below a program's own in a stack trace, which a real JVM does not have. */
+  private static final Pattern OWN_FRAME =
+      Pattern.compile(
+          "\\sat .*(ordeal\\.(cluster\\.)?simulation\\.|\\.reflect\\.|lang\\.(Virtual)?Thread\\.run)");
 
   private final NodeSoftware software;
   private final InetAddress ownAddress;
@@ -266,6 +272,8 @@ final class SimulatedNode extends ServerNode {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return super.lastLogLines(maxLines);
+    List<String> lines =
+        super.lastLogLines(3 * maxLines).stream().filter(OWN_FRAME.asPredicate().negate()).toList();
+    return lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
   }
 }

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.ordeal.cluster.ClusterException;
@@ -26,6 +27,7 @@ import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.patch.JdkPatch;
 
 /**
@@ -61,15 +63,14 @@ public final class SimulationRuntime implements ClusterRuntime {
 
   @Override
   public RunningCluster launch(Launch launch) throws ClusterException, InterruptedException {
-    if (!Boolean.getBoolean(Runtimes.SIMULATING)) {
+    if (!Runtimes.simulating()) {
       throw new ImpossibleException(
           "A simulated cluster exists only within a run: this command needs --runtime process or container.");
     }
     check(launch);
     Teardown teardown = new Teardown();
     try {
-      var addresses =
-          new SlotAddresses(SlotAddresses.SIMULATED, launch.spec(), launch.directory(), false);
+      var addresses = new SlotAddresses(nextSlot(), launch.spec(), launch.directory(), false);
       EmbeddedToxiproxy toxiproxy = EmbeddedToxiproxy.start("127.0.0.1", 0);
       teardown.add(toxiproxy::close);
       Disks disks = Disks.simulate(launch, addresses::store, SimulatedDisk::new, teardown);
@@ -95,5 +96,12 @@ public final class SimulationRuntime implements ClusterRuntime {
       teardown.run();
       throw e;
     }
+  }
+
+  /** Gives each cluster of a trial addresses of its own. */
+  private static int nextSlot() {
+    return SimulatedProcess.current()
+        .service(AtomicInteger.class, AtomicInteger::new)
+        .getAndIncrement();
   }
 }

@@ -157,7 +157,7 @@ public final class JdkFiles {
       int size, long address, FileDescriptor file, Runnable unmapper, boolean sync);
 
   @Reaches("java/nio/Buffer.address")
-  static native long address(Buffer buffer);
+  public static native long address(Buffer buffer);
 
   @Reaches("java/nio/DirectByteBuffer.cleaner")
   private static native @Nullable Object cleaner(Object buffer);

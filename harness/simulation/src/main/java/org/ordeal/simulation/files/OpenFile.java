@@ -48,12 +48,13 @@ public final class OpenFile {
   /** Writes what has room to the model and then to the real file, and returns how much that was. */
   public int write(long position, MemorySegment bytes, RealWrite real) throws IOException {
     SimulatedThread caller = SimulatedThread.caller();
+    caller.didStore();
     if (file == null || disk == null || bytes.byteSize() == 0) {
       real.write((int) bytes.byteSize());
       return (int) bytes.byteSize();
     }
     caller.kernel().mayPreempt(caller);
-    caller.didWork();
+
     int length = file.write(position == AT_POSITION ? position() : position, bytes);
     real.write(length);
     disk.finishCall();

@@ -8,6 +8,7 @@ import org.ordeal.simulation.files.JdkFiles;
 import org.ordeal.simulation.files.Mounts;
 import org.ordeal.simulation.files.OpenFile;
 import org.ordeal.simulation.files.WatchedMemory;
+import org.ordeal.simulation.kernel.SimulatedThread;
 
 /** Follows mapped files, and the stores into them. */
 public final class MappingHooks {
@@ -88,6 +89,7 @@ public final class MappingHooks {
   public static void writing(@Nullable Object array, long address, long length) {
     if (array == null && Guards.inside()) {
       WatchedMemory.writing(address, length);
+      SimulatedThread.caller().didStore();
     }
   }
 }

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.simulation.files.JdkFiles;
 import org.ordeal.simulation.files.WatchedMemory;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 
@@ -105,6 +106,12 @@ public final class ProcessHooks {
   @Replaces("java/lang/Runtime.freeMemory")
   public static long freeHeapBytes(Runtime runtime) {
     return HEAP_BYTES / 2;
+  }
+
+  /** Netty runs without {@code Unsafe} here, and programs ask it for addresses all the same. */
+  @Replaces("io/netty/util/internal/PlatformDependent.directBufferAddress")
+  public static long address(ByteBuffer buffer) {
+    return JdkFiles.address(buffer);
   }
 
   /** Replaces {@link ByteBuffer#allocateDirect} in classes whose state ends with the process. */

@@ -90,6 +90,21 @@ public final class ThreadHooks {
     return of(virtual).kernel().timeout(of(virtual), unit.toNanos(delay), action);
   }
 
+  @Intercepts("java/lang/VirtualThread.sleepNanos")
+  public static void sleep(Thread virtual, long nanos) throws InterruptedException {
+    SimulatedThread thread = JdkThreads.simulated(virtual);
+    if (thread != null) {
+      thread.setSleeping(true);
+    }
+    try {
+      JdkThreads.sleep(virtual, nanos);
+    } finally {
+      if (thread != null) {
+        thread.setSleeping(false);
+      }
+    }
+  }
+
   @Diverts(value = "java/lang/VirtualThread.parkOnCarrierThread", when = "isSimulated")
   public static void parkPinned(Thread virtual, boolean timed, long nanos) {
     if (!timed) {

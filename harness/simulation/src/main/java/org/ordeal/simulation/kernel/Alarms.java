@@ -17,7 +17,7 @@ final class Alarms {
 
   /** One action. It is a future only because the JDK cancels a thread's timeout through one. */
   final class Alarm implements Future<@Nullable Object> {
-    private final long nanos;
+    private long nanos;
     private final long order;
     private final Runnable action;
     private int place = -1;
@@ -26,6 +26,14 @@ final class Alarms {
       this.nanos = nanos;
       this.order = added++;
       this.action = action;
+    }
+
+    /** Makes it due at an earlier time, unless it is over or due before that. */
+    void advance(long earlierNanos) {
+      if (place >= 0 && earlierNanos < nanos) {
+        nanos = earlierNanos;
+        rise(this, place);
+      }
     }
 
     private boolean isBefore(Alarm other) {

@@ -96,4 +96,7 @@ public final class JdkThreads {
 
   @Reaches("java/util/concurrent/CompletableFuture$DelayedExecutor.executor")
   public static native Executor baseExecutor(Object delayedExecutor);
+
+  @Reaches("java/lang/VirtualThread.sleepNanos")
+  public static native void sleep(Object virtual, long nanos) throws InterruptedException;
 }

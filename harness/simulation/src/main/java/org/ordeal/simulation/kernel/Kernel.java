@@ -222,17 +222,22 @@ public final class Kernel {
   public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
     long delay = Math.min(delayNanos, NEVER_NANOS);
     long idleNanos = thread.idleNanos;
-    if (delay < idleNanos) {
-      delay = Math.max(delay, dice.around(idleNanos));
-    }
-    long idleAfterwards = Math.min(MAX_POLL_NANOS, idleNanos + delay);
+    long taken = delay < idleNanos ? Math.max(delay, dice.around(idleNanos)) : delay;
+    long timely = nanos + delay + dice.around(LATE_NANOS);
+    long stores = thread.process.pollers.stores();
     thread.idleNanos = 0; // stays so if something else ends the wait
-    return alarms.add(
-        nanos + delay + dice.around(LATE_NANOS),
-        () -> {
-          thread.idleNanos = idleAfterwards;
-          action.run();
-        });
+    Alarms.Alarm alarm =
+        alarms.add(
+            timely + taken - delay,
+            () -> {
+              boolean inVain = !thread.sleeping || stores == thread.process.pollers.stores();
+              thread.idleNanos = inVain ? Math.min(MAX_POLL_NANOS, idleNanos + taken) : 0;
+              action.run();
+            });
+    if (thread.sleeping && taken > delay) {
+      thread.process.pollers.add(alarm, timely, delay);
+    }
+    return alarm;
   }
 
   /** Lets time pass for a thread that sleeps where it cannot give up the processor. */

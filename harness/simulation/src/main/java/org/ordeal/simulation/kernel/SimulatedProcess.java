@@ -27,6 +27,7 @@ public final class SimulatedProcess {
   }
 
   final Set<SimulatedThread> threads = new LinkedHashSet<>();
+  final LatePollers pollers = new LatePollers();
   ProcessStatics statics = new ProcessStatics();
 
   private final Kernel kernel;

@@ -43,6 +43,9 @@ public final class SimulatedThread implements Executor {
   /** Time for which only timeouts have ended its waits, with nothing sent or stored. */
   long idleNanos;
 
+  /** Whether it waits in {@code sleep}, which nobody ends when there is work. */
+  boolean sleeping;
+
   SimulatedThread(Kernel kernel, SimulatedProcess process, Thread facade, int id, long seed) {
     this.kernel = kernel;
     this.process = process;
@@ -117,8 +120,21 @@ public final class SimulatedThread implements Executor {
     }
   }
 
-  /** Notes that it has sent or stored something, and so is no idle poller. */
-  public void didWork() {
+  /** Notes that it begins or ends a {@code sleep}. */
+  public void setSleeping(boolean sleeping) {
+    this.sleeping = sleeping;
+  }
+
+  /** Notes that it has written to a file or a direct buffer, for which another thread may poll. */
+  public void didStore() {
+    if (undisturbed == 0) {
+      idleNanos = 0;
+      process.pollers.hurry(kernel.nanos());
+    }
+  }
+
+  /** Notes that it has sent something, and so is no idle poller. */
+  public void didSend() {
     idleNanos = 0;
   }
 

@@ -171,7 +171,7 @@ final class TcpEnd extends MemorySocket {
       at += length;
     }
     if (packet.length > 0) {
-      SimulatedThread.caller().didWork();
+      SimulatedThread.caller().didSend();
       unreadByPeer += packet.length;
       TcpEnd other = Objects.requireNonNull(peer);
       send(() -> other.receive(packet));

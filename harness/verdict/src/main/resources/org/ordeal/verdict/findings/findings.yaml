@@ -2099,6 +2099,9 @@
       - anomalies: []
         log: (?s)NumberFormatException.*CheckpointFile\.read
         fault: {effects: [drops-unsynced, reboots-when-healed], hits: BROKER}
+      - anomalies: [damaged-store]
+        match: [{store: broken-epochs}]
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true, onNode: true}
     images:
       - anomalies: [does-not-start]
         lacks: ['page:epoch', 'metadata:epoch']

@@ -12,11 +12,19 @@ record WorkerEvent(String kind, String text) {
   static WorkerEvent of(String line) {
     String[] fields = line.split(" ", 3);
     return fields.length == 3 && fields[0].equals(MARK)
-        ? new WorkerEvent(fields[1], URLDecoder.decode(fields[2], StandardCharsets.UTF_8))
+        ? new WorkerEvent(decoded(fields[1]), decoded(fields[2]))
         : new WorkerEvent("log", line);
   }
 
   String line() {
-    return String.join(" ", MARK, kind, URLEncoder.encode(text, StandardCharsets.UTF_8));
+    return String.join(
+        " ",
+        MARK,
+        URLEncoder.encode(kind, StandardCharsets.UTF_8),
+        URLEncoder.encode(text, StandardCharsets.UTF_8));
+  }
+
+  private static String decoded(String field) {
+    return URLDecoder.decode(field, StandardCharsets.UTF_8);
   }
 }

@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# Measures the simulation. Each row has a run's exit code, faults, lost messages, hash of the history,
+# known defects and options.
+#
+#   benchmarks/simulation.sh speed [N]     faults a minute: N simulated trials (8) beside one real cluster
+#   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders
+#   benchmarks/simulation.sh power [N]     N seeds (100) of a power loss of one broker, for each flush mode
+#   benchmarks/simulation.sh findings [N]  each finding that has a specification, with N seeds (1)
+#
+# Runs go below DIR (store/simulation). THREADS trials run at once (one for each processor).
+set -euo pipefail
+root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"
+mkdir -p "${DIR:=$root/store/simulation}"
+: "${THREADS:=$(getconf _NPROCESSORS_ONLN)}"
+
+"$root/ordeal" --version >/dev/null # builds what is not built yet
+[ "${ORDEAL_BUILD:-}" = never ] || (cd "$root" && mvn -q -pl harness/cli -am -DskipTests test-compile)
+. "$root/reference-broker/bin/launch.bash" # finds the JDK
+lib=("$root"/harness/cli/target/lib/*.jar "$root"/harness/cli/target/test-classes)
+
+series() { # threads
+  "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx2g \
+    -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dordeal.home="$root" -Dslf4j.internal.verbosity=ERROR \
+    -Drmq.logback.configurationFile=org/ordeal/cli/no-client-log.xml \
+    -cp "$(IFS=:; printf '%s' "${lib[*]}")" org.ordeal.cli.bench.RunSeries "$DIR" "$1"
+}
+
+seeds() { # count options
+  local seed
+  for ((seed = 1; seed <= $1; seed++)); do echo "$2 --seed=$seed"; done
+}
+
+faults_a_minute() { # threads
+  local begun=$SECONDS
+  series "$1" | tee "$DIR/rows" >&2
+  awk -v seconds=$((SECONDS - begun)) '{ faults += $2 } END { print 60 * faults / seconds }' "$DIR/rows"
+}
+
+case "${1:-}" in
+  speed)
+    trial='application --system=5.5.1 --topology=controller --nameservers=1 --faults=kill,pause,restart --rounds=6'
+    real="$(seeds 1 "$trial" | faults_a_minute 1)"
+    simulated="$(seeds "${2:-8}" "$trial --runtime=simulation" | faults_a_minute "$THREADS")"
+    awk -v real="$real" -v simulated="$simulated" \
+      'BEGIN { printf "faults a minute: %.1f real, %.1f simulated; ratio %.1f\n", real, simulated, simulated / real }'
+    ;;
+  repeat)
+    clusters=(5.5.1:{single,async-master,sync-master,controller,dledger} reference:{single,dledger} 4.9.7:dledger)
+    for ((seed = 1; seed <= ${2:-100}; seed++)); do
+      cluster="${clusters[seed % ${#clusters[@]}]}"
+      echo "durability --system=${cluster%:*} --topology=${cluster#*:} --time=10s --rate=30 --runtime=simulation --seed=$seed"
+    done >"$DIR/trials"
+    series "$THREADS" <"$DIR/trials" | tee "$DIR/forward"
+    tac "$DIR/trials" | series "$THREADS" | tac >"$DIR/backward"
+    diff "$DIR/forward" "$DIR/backward"
+    echo "All $(wc -l <"$DIR/trials") histories are equal."
+    ;;
+  power)
+    for flush in sync async; do
+      seeds "${2:-100}" "durability --system=5.5.1 --topology=single --flush=$flush --faults=power-loss --time=10s --runtime=simulation"
+    done | series "$THREADS"
+    ;;
+  findings)
+    awk '/^- id: / { id = $3 } /^ +run:/ { print id }' "$root"/harness/*/src/main/resources/org/ordeal/*/findings/findings.yaml |
+      while read -r id; do seeds "${2:-1}" "--spec=defect:$id --runtime=simulation"; done | series "$THREADS"
+    ;;
+  *) echo "simulation.sh: name one of speed, repeat, power and findings." >&2 && exit 64 ;;
+esac

@@ -1,0 +1,74 @@
+package org.ordeal.cli.bench;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.ordeal.cli.CommandRun;
+import org.ordeal.model.store.RunDirectory;
+
+/**
+ * Runs the lines of its input as options of {@code ordeal run}, all in this JVM, as a campaign
+ * does: {@code RunSeries DIRECTORY THREADS}. For each it prints the exit code, the number of faults
+ * and of lost messages, a hash of the history, the known defects that were named, and the line.
+ */
+public final class RunSeries {
+  private static final Pattern DEFECT = Pattern.compile("Known: .*? \\(([a-z0-9-]+)\\)");
+
+  private RunSeries() {}
+
+  public static void main(String[] arguments) throws InterruptedException, ExecutionException {
+    Path directory = Path.of(arguments[0]);
+    var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    try (ExecutorService threads = Executors.newFixedThreadPool(Integer.parseInt(arguments[1]))) {
+      List<Future<String>> rows =
+          in.lines().map(line -> threads.submit(() -> row(directory, line))).toList();
+      for (Future<String> row : rows) {
+        System.out.println(row.get());
+      }
+    }
+    System.exit(0);
+  }
+
+  private static String row(Path directory, String options)
+      throws IOException, NoSuchAlgorithmException {
+    Path store = Files.createTempDirectory(directory, "store");
+    List<String> words = new ArrayList<>(List.of("run", "--store=" + store));
+    words.addAll(List.of(options.split(" ")));
+    CommandRun command = CommandRun.of(words.toArray(String[]::new));
+    if (command.code() > 2) {
+      throw new IOException(options + " gave no verdict: " + command.output());
+    }
+    RunDirectory run = RunDirectory.existing(store.resolve("latest"));
+    var results = run.readResults();
+    byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(run.history()));
+    String defects =
+        DEFECT
+            .matcher(command.output())
+            .results()
+            .map(match -> match.group(1))
+            .distinct()
+            .collect(Collectors.joining(","));
+    return "%d %d %d %s [%s] %s"
+        .formatted(
+            command.code(),
+            results.faults().stream().filter(fault -> fault.tookEffect()).count(),
+            results.messages().lost(),
+            HexFormat.of().formatHex(hash, 0, 8),
+            defects,
+            options);
+  }
+}

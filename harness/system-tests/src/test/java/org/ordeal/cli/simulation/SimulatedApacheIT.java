@@ -1,0 +1,39 @@
+package org.ordeal.cli.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Apache's published jars in the simulation. */
+class SimulatedApacheIT {
+  @TempDir private Path directory;
+
+  /** Their releases differ, so one worker also holds several builds. */
+  @ParameterizedTest
+  @ValueSource(strings = {"separated-master", "dledger-unsynced", "failed-sync"})
+  void shouldShowAFinding(String id) throws IOException {
+    SimulatedTrial trial = SimulatedTrial.of(directory, "--seed=1 --spec=defect:" + id);
+
+    assertThat(trial.command().code()).as(trial.command().output()).isEqualTo(1);
+    assertThat(trial.command().output()).contains("(" + id + ")");
+  }
+
+  @Test
+  void shouldGiveTheSameHistoryInAColdJvmWithoutTheShortcut()
+      throws IOException, InterruptedException {
+    String options = "timers --system=5.5.1 --topology=single --faults=kill --time=10s --seed=1";
+
+    SimulatedTrial fast = SimulatedTrial.of(directory, options);
+    SimulatedTrial plain =
+        SimulatedTrial.cold(directory, options, "-Dordeal.simulation.noShortcuts=true");
+
+    assertThat(fast.results().messages().acknowledged()).as(fast.command().output()).isPositive();
+    assertThat(Files.mismatch(fast.run().history(), plain.run().history())).isNegative();
+  }
+}

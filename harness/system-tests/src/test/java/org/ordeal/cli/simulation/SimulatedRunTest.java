@@ -1,0 +1,57 @@
+package org.ordeal.cli.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The simulated runs of the first tier. They take the reference, which needs no download. */
+class SimulatedRunTest {
+  private static final String POWER_LOSS =
+      "durability --topology=single --faults=power-loss --time=10s ";
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldKeepWhatWasSyncedAndRepeatFromTheRunDirectory() throws IOException {
+    SimulatedTrial first = SimulatedTrial.of(directory, POWER_LOSS + "--flush=sync --seed=1");
+    SimulatedTrial other = SimulatedTrial.of(directory, POWER_LOSS + "--flush=sync --seed=2");
+    SimulatedTrial again = SimulatedTrial.of(directory, "--spec=" + first.run().path());
+
+    assertThat(first.command().code()).as(first.command().output()).isZero();
+    assertThat(first.results().messages().acknowledged()).isPositive();
+    assertThat(first.results().faults()).isNotEmpty().allMatch(fault -> fault.tookEffect());
+    assertThat(Files.mismatch(first.run().history(), again.run().history())).isNegative();
+    assertThat(Files.mismatch(first.run().history(), other.run().history())).isNotNegative();
+    assertThat(first.run().report()).content().containsIgnoringCase("simulated");
+  }
+
+  @Test
+  void shouldLoseWhatWasNotSynced() throws IOException {
+    SimulatedTrial trial = SimulatedTrial.of(directory, POWER_LOSS + "--flush=async --seed=1");
+
+    assertThat(trial.results().messages().lost()).as(trial.command().output()).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      durability --system=exec:true --topology=single                                            | exec:true
+      durability --warm-up=1m                                                                    | speed
+      --system=5.5.1 --topology=single --proxies=1                                    | proxy
+      --system=5.5.1 --topology=single --faults=power-loss --property=storeType=defaultRocksDB | RocksDB
+      """)
+  void shouldRefuseByNameWhatItCannotRun(String options, String name) throws IOException {
+    SimulatedTrial trial = SimulatedTrial.of(directory, "--dry-run " + options);
+
+    assertThat(trial.command().code()).isEqualTo(64);
+    assertThat(trial.command().output()).contains("The simulation cannot run", name);
+  }
+}
