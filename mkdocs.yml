@@ -10,7 +10,6 @@ exclude_docs: |
   __pycache__/
 not_in_nav: |
   /protocol/cases/*
-  /developers/workloads/*
 validation:
   omitted_files: warn
   unrecognized_links: warn
@@ -36,19 +35,23 @@ nav:
   - Start:
       - index.md
       - how-to/install.md
-      - Tutorials: [tutorials/test.md, tutorials/gate.md, tutorials/program.md, tutorials/junit.md]
-      - Answers: [verdicts.md, choosing.md, findings.md]
+      - Tutorials: [tutorials/first-run.md, tutorials/gate.md, tutorials/test.md, tutorials/program.md, tutorials/junit.md]
+      - verdicts.md
+      - limits.md
   - How to:
-      - Your cluster: [how-to/lint.md, how-to/settings.md, how-to/security.md, how-to/audit.md, how-to/incident.md, how-to/kubernetes.md]
-      - Find bugs: [how-to/acknowledgements.md, how-to/faults.md, how-to/spec.md, how-to/schedules.md, how-to/explore.md, how-to/reproduce.md, how-to/conformance.md, how-to/exec.md, how-to/histories.md]
-      - Release: [how-to/chaos.md, how-to/policy.md, how-to/coverage.md, how-to/summary.md, how-to/matrix.md, how-to/compare.md, how-to/speed.md]
-      - By hand: [how-to/cluster.md, how-to/program.md, how-to/services.md, how-to/dashboard.md, how-to/containers.md]
+      - Gate a build: [how-to/chaos.md, how-to/policy.md, how-to/summary.md, how-to/coverage.md]
+      - Find bugs: [how-to/faults.md, how-to/simulation.md, how-to/spec.md, how-to/acknowledgements.md, how-to/explore.md, how-to/conformance.md, how-to/exec.md, how-to/histories.md, how-to/containers.md]
+      - Your cluster: [how-to/lint.md, how-to/settings.md, how-to/compare.md, how-to/matrix.md, how-to/speed.md, how-to/incident.md, how-to/audit.md]
+      - Your clients: [how-to/program.md, how-to/cluster.md, how-to/dashboard.md]
+  - Results:
+      - choosing.md
+      - measurements.md
+      - Findings: [findings.md, evidence.md, developers/track-record.md]
   - Reference:
       - reference/commands.md
       - reference/faults.md
       - reference/workloads.md
       - reference/anomalies.md
-      - schemas.md
       - glossary.md
       - troubleshooting.md
   - Protocol:
@@ -62,15 +65,18 @@ nav:
       - protocol/differences.md
   - Developers:
       - developers/architecture.md
-      - developers/adding.md
-      - Checking: [developers/judge.md, developers/checks.md, developers/linearizability.md, developers/workloads/README.md]
-      - Faults: [developers/process-faults.md, developers/network-faults.md, developers/disk-model.md]
+      - developers/judge.md
+      - developers/workloads.md
+      - developers/faults.md
+      - developers/disk-model.md
       - developers/reference-broker.md
-      - Scores: [developers/detection.md, developers/forks.md, developers/track-record.md]
+      - developers/adding.md
+      - developers/forks.md
   - 中文:
       - index.zh.md
-      - tutorials/test.zh.md
+      - tutorials/first-run.zh.md
       - tutorials/gate.zh.md
+      - tutorials/test.zh.md
       - tutorials/program.zh.md
       - tutorials/junit.zh.md
       - verdicts.zh.md

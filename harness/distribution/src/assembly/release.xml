@@ -38,11 +38,16 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>docs/**</include>
+        <include>harness/policies/**</include>
+        <!-- The manual links to these files. -->
+        <include>benchmarks/**</include>
+        <include>harness/api/**</include>
+        <include>harness/example/**</include>
+        <include>harness/verdict/src/test/findings/**</include>
       </includes>
-    </fileSet>
-    <fileSet>
-      <directory>../policies</directory>
-      <outputDirectory>harness/policies</outputDirectory>
+      <excludes>
+        <exclude>**/target/**</exclude>
+      </excludes>
     </fileSet>
     <fileSet>
       <directory>../cli/target/lib</directory>

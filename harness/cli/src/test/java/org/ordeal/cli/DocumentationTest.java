@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.options.RunOptions;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.history.GuaranteeKind;
@@ -28,14 +28,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The pages for users: their commands, their links and their translations. */
+/** The pages for users: their commands and their translations. */
 class DocumentationTest {
 
   private static final Path HOME = ReferenceProvider.home();
-  private static final Pattern COMMAND = Pattern.compile("(?m)^(?:\\./)?ordeal ([a-z][^#|>\\n]*)");
-  private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\S+");
 
-  private static final Pattern LOCAL_LINK = Pattern.compile("]\\(([\\w./-]+)(?:#[^)]*)?\\)");
+  /** Leaves out 'dev detect', which only a checkout has. */
+  private static final Pattern COMMAND =
+      Pattern.compile("(?m)^(?:\\./)?ordeal (?!dev detect)([a-z][^#|>\\n]*)");
+
+  private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\S+");
+  private static final Pattern COMMIT =
+      Pattern.compile("(?<![\\w/#-])(?<!CRC-32 )(?=\\w*\\d)(?=\\w*[a-f])[0-9a-f]{7,10}\\b");
 
   /** Returns the written pages; the reference is generated from the code. */
   static List<Path> pages() throws IOException {
@@ -61,7 +65,7 @@ class DocumentationTest {
                     .doesNotThrowAnyException());
   }
 
-  /** A stated SYNC_FLUSH would make the run unknown on a machine without FUSE. */
+  /** On a machine without FUSE, a stated SYNC_FLUSH would make the run of processes unknown. */
   @ParameterizedTest
   @CsvSource({"'', false", "' --flush sync', true"})
   void shouldBeginTheReadmeWithARunThatNeedsNoFaultDisks(String added, boolean demandsSync)
@@ -70,9 +74,10 @@ class DocumentationTest {
         COMMAND
             .matcher(Files.readString(HOME.resolve("README.md")))
             .results()
+            .map(command -> command.group(1))
+            .filter(command -> !command.contains("--runtime simulation"))
             .findFirst()
-            .orElseThrow()
-            .group(1);
+            .orElseThrow();
 
     RunSpec run = request(first + added);
 
@@ -89,42 +94,20 @@ class DocumentationTest {
         .orElseThrow();
   }
 
-  @Test
-  void shouldLinkOnlyToFilesThatACloneHas() throws IOException {
-    try (Stream<Path> top = Files.list(HOME);
-        Stream<Path> docs = Files.walk(HOME.resolve("docs"));
-        Stream<Path> benchmarks = Files.walk(HOME.resolve("benchmarks"))) {
-      for (Path page : Stream.concat(top, Stream.concat(docs, benchmarks)).toList()) {
-        if (page.toString().endsWith(".md") && isInClone(page)) {
-          assertThat(brokenLinks(page, Files.readString(page))).as("%s", page).isEmpty();
-        }
-      }
-    }
+  @ParameterizedTest
+  @MethodSource("org.ordeal.cli.ManualLinksTest#pages")
+  void shouldNameNoCommit(Path page) throws IOException {
+    assertThat(commits(Files.readString(HOME.resolve(page)))).isEmpty();
   }
 
   @Test
-  void shouldNoticeALinkToAMissingOrGeneratedPage() {
-    String text = "[a](verdicts.md#top) [b](gone.md#top) [c](reference/faults.md)";
-
-    assertThat(brokenLinks(HOME.resolve("docs/index.md"), text))
-        .containsExactly("gone.md", "reference/faults.md");
+  void shouldTellACommitFromWordsNumbersAndCode() {
+    assertThat(commits("At 5bcf04a, defaced 1234567 times: `0a1b2c3d`, CRC-32 2128ddff."))
+        .containsExactly("5bcf04a");
   }
 
-  private static List<String> brokenLinks(Path page, String text) {
-    return LOCAL_LINK
-        .matcher(text)
-        .results()
-        .map(link -> link.group(1))
-        .filter(target -> !isInClone(page.resolveSibling(target)))
-        .toList();
-  }
-
-  /** Returns whether a file exists, and was not written by {@code docs/build}. */
-  private static boolean isInClone(Path file) {
-    return Files.exists(file)
-        && Stream.of("docs/reference", "docs/findings")
-            .noneMatch(
-                generated -> file.normalize().startsWith(HOME.resolve(generated).normalize()));
+  private static List<String> commits(String page) {
+    return COMMIT.matcher(ManualLinksTest.prose(page)).results().map(MatchResult::group).toList();
   }
 
   @Test
@@ -132,19 +115,15 @@ class DocumentationTest {
     assertThatThrownBy(() -> parse("run --no-such-option")).isInstanceOf(ParameterException.class);
   }
 
+  static Stream<String> translated() throws IOException {
+    return ManualLinksTest.pages().stream()
+        .map(Path::toString)
+        .filter(page -> page.endsWith(".zh.md"))
+        .map(page -> page.replace(".zh.md", ""));
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "README",
-        "docs/index",
-        "docs/choosing",
-        "docs/findings",
-        "docs/verdicts",
-        "docs/tutorials/program",
-        "docs/tutorials/test",
-        "docs/tutorials/gate",
-        "docs/tutorials/junit",
-      })
+  @MethodSource("translated")
   void shouldHaveTranslatedThePresentText(String page) throws IOException {
     CRC32 sum = new CRC32();
     sum.update(Files.readString(HOME.resolve(page + ".md")).getBytes(UTF_8));

@@ -54,9 +54,11 @@ class HistoriesDocumentTest {
 
   @Test
   void shouldCheckACompressedStore(@TempDir Path store) throws IOException {
+    MatchResult edn =
+        examples().stream().filter(one -> one.group(1).startsWith("{:")).findFirst().orElseThrow();
     try (OutputStream out =
         new GZIPOutputStream(Files.newOutputStream(store.resolve("history.edn.gz")))) {
-      out.write(examples().getFirst().group(1).getBytes(UTF_8));
+      out.write(edn.group(1).getBytes(UTF_8));
     }
 
     CommandRun run = CommandRun.of("check", store.toString(), "--model", "register");

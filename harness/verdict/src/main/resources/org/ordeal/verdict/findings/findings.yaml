@@ -601,7 +601,7 @@
   analysis:
     effect: The broker never delivers the timers of the new file, also with SYNC_FLUSH. The checkpoint of a pop is a timer too, so a popped message that was not acknowledged never comes again.
     cause: "`TimerFlushService` calls `flush(0)` once (line 1855 or 1865 in 5.5.1), which syncs only the old file of the timer log. It then stores a checkpoint that covers the timers of both files. The recovery would correct that from the last entry of the log, but `reviseQueueOffset` (line 369) takes the padding at the end of the old file for an entry. It finds no message there, so the recovery trusts the checkpoint."
-    seen: Seen in one run with controllers, with files of 128 KiB and a flush every 3 s. The next master never put 63 timers into its wheel, which cost one timer message and 7 retries. Runs have no signature for it, so it is "New" there, and the first policy of the gate does not accept it.
+    seen: Seen in one run with controllers, with files of 128 KiB and a flush every 3 s. The next master never put 63 timers into its wheel, which cost one timer message and 7 retries. Runs have no signature for it, so it is "New" there.
     diagram: |
       Broker->>Log: timers, into a new file
       Broker->>Log: sync the old file only
@@ -611,7 +611,7 @@
       title: 定时消息的检查点覆盖了未刷盘的文件
       effect: Broker 永远不投递新文件中的定时消息，即使使用 SYNC_FLUSH。Pop 的检查点也是定时消息，因此已 Pop 但未确认的消息不再投递。
       cause: "`TimerFlushService` 只调用一次 `flush(0)`（5.5.1 第 1855 或 1865 行），只把定时日志的旧文件刷盘，随后保存的检查点却覆盖两个文件中的定时消息。恢复时本应根据日志的最后一个条目加以修正，但 `reviseQueueOffset`（第 369 行）把旧文件末尾的填充当作条目。它在那里找不到消息，于是恢复过程相信了检查点。"
-      seen: 在一次 Controller 模式的运行中出现，文件大小为 128 KiB，每 3 秒刷盘一次。下一任 Master 始终没有把 63 条定时消息放入时间轮，导致 1 条定时消息和 7 次重试未投递。运行没有针对它的特征规则，因此显示为“New”，门禁的初始策略也不接受它。
+      seen: 在一次 Controller 模式的运行中出现，文件大小为 128 KiB，每 3 秒刷盘一次。下一任 Master 始终没有把 63 条定时消息放入时间轮，导致 1 条定时消息和 7 次重试未投递。运行没有针对它的特征规则，因此显示为“New”。
       remedy: 尚无已知对策。定时日志使用默认文件大小时很少发生。
       needs: 定时日志新建文件后，在第一次与第二次刷盘之间断电。
       guarantee: *at-least-once-zh
@@ -922,7 +922,7 @@
       - anomalies: [never-delivered]
         check: deliveries
         match: [{stage: retry, consumer: push}]
-        most: 48 # as for pooled-retries; the first policy accepts only 10
+        most: 48 # as for pooled-retries
         fault: {effects: [drops-unsynced, fails-syncs], hits: LEADER, withinSeconds: 1}
       - anomalies: [never-delivered]
         check: deliveries
@@ -1268,7 +1268,7 @@
   analysis:
     effect: If a queue's new file survives and none of its messages does, pulls from its first offset time out.
     cause: "`ConsumeQueue.truncateDirtyLogicFiles` treats the file's first entry as a message, even if the entry is all zeros. It then does not cut the file before it either."
-    seen: Seen in one run of 5.5.0, and in crash images of 5.5.1. Without the empty file, the broker answered on such an image. Runs have no signature for it, and the first policy of the gate does not accept it.
+    seen: Seen in one run of 5.5.0, and in crash images of 5.5.1. Without the empty file, the broker answered on such an image. Runs have no signature for it.
     diagram: |
       Note over Queue: power loss, only zeros
       Consumer-xQueue: pull
@@ -1276,7 +1276,7 @@
       title: 断电后，刚新建文件的队列不再应答
       effect: 若队列的新文件保留下来，而其中的消息全部丢失，从第一个位点开始的拉取会超时。
       cause: "`ConsumeQueue.truncateDirtyLogicFiles` 把全零的首个条目当作消息，因此也不再截断前一个文件。"
-      seen: 在 5.5.0 的一次运行和 5.5.1 的崩溃镜像中出现。删除该空文件后，Broker 在同一镜像上正常应答。运行没有针对它的特征规则，门禁的初始策略也不接受它。
+      seen: 在 5.5.0 的一次运行和 5.5.1 的崩溃镜像中出现。删除该空文件后，Broker 在同一镜像上正常应答。运行没有针对它的特征规则。
       remedy: 尚无已知对策。从源码看，把消费组的位点加一即可恢复。
       needs: 断电使队列最新文件中的消息全部丢失。
       guarantee: *at-least-once-zh
