@@ -138,7 +138,7 @@ record Readiness(Launch launch, ServingCluster cluster) {
       int confirmed = 0;
       for (Map.Entry<String, String> line : lines.entrySet()) {
         String key = line.getKey();
-        String value = Secrets.isSecret(key) ? null : reported.getProperty(key);
+        String value = Secrets.isSecret(key, line.getValue()) ? null : reported.getProperty(key);
         if (value == null || !known.test(key)) {
           others.add(
               key + (known.test(key) ? " is not reported" : " is no known key of this release"));

@@ -18,7 +18,7 @@ public record LintIssue(
 
   /** Hides the quoted values of a secret key: issues reach logs and pages. */
   public LintIssue {
-    if (Secrets.isSecret(key)) {
+    if (Secrets.isSecret(key, what)) {
       what = what.replaceFirst("(?s)'.*'", "'" + Secrets.HIDDEN + "'");
     }
   }

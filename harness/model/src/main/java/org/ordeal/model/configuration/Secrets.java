@@ -1,5 +1,7 @@
 package org.ordeal.model.configuration;
 
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,8 +23,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The properties that servers get and nobody else may see. Their names decide which they are.
- * Immutable.
+ * The properties that servers get and nobody else may see. A property is secret if its name
+ * says so, or if its value has a password inside, as a URL or a JSON object can. Immutable.
  */
 public final class Secrets {
 
@@ -39,6 +41,16 @@ public final class Secrets {
   /** Values that any log has for other reasons: these are hidden only behind their name. */
   private static final Pattern COMMON = Pattern.compile(".{0,3}|true|false");
 
+  /** A URL's password, or its token if it has no user, and the token of an HTTP header. */
+  private static final Pattern BARE =
+      Pattern.compile("://(?:[^/@:\\s]*+:)?([^/\\s\"]+)@|\\bBearer ([\\w.~+/=-]{8,})");
+
+  /** A field in JSON, or an assignment as in a query or a JAAS entry. */
+  private static final Pattern FIELD =
+      Pattern.compile(
+          "(?<![\\w.-])([\\w.-]++)(?:[\"']\\s*:|\\s*=)\\s*"
+              + "(?:\"([^\"]++)\"|'([^']++)'|([^\\s\"'&;,{}\\[]++))");
+
   private static final int CHUNK_BYTES = 1 << 20;
 
   private final Map<String, String> properties;
@@ -50,7 +62,7 @@ public final class Secrets {
   /** Returns the secrets among properties. */
   public static Secrets of(Map<String, String> properties) {
     Map<String, String> secret = new TreeMap<>(properties);
-    secret.entrySet().removeIf(entry -> !isSecret(entry.getKey()) || entry.getValue().isEmpty());
+    secret.entrySet().removeIf(entry -> !isSecret(entry.getKey(), entry.getValue()) || entry.getValue().isEmpty());
     return new Secrets(secret);
   }
 
@@ -61,6 +73,34 @@ public final class Secrets {
   /** Returns whether a property of this name may hold a secret. */
   public static boolean isSecret(String name) {
     return NAME.matcher(name).find();
+  }
+
+  /** Returns whether a property may hold a secret, by its name or by its value. */
+  public static boolean isSecret(String name, String value) {
+    return isSecret(name) || !passwordsIn(value).isEmpty();
+  }
+
+  /** Returns the passwords inside a value. A server may log or store each of them on its own. */
+  private static List<String> passwordsIn(String value) {
+    List<String> passwords = new ArrayList<>();
+    BARE.matcher(value).results().forEach(found -> passwords.add(lastGroup(found)));
+    Matcher field = FIELD.matcher(value);
+    // From the end of the name, since a field's value may have fields too.
+    for (int from = 0; field.find(from); from = field.end(1)) {
+      // Beside its secret key, an access key is a user's name, and often "rocketmq".
+      if (isSecret(field.group(1)) && !field.group(1).equalsIgnoreCase("accessKey")) {
+        passwords.add(lastGroup(field));
+      }
+    }
+    return passwords;
+  }
+
+  private static String lastGroup(MatchResult match) {
+    int group = match.groupCount();
+    while (match.group(group) == null) {
+      group--;
+    }
+    return match.group(group);
   }
 
   /** Returns properties in order of their names, with {@link #HIDDEN} for each secret. */
@@ -100,7 +140,11 @@ public final class Secrets {
       }
       start = end + 1;
     }
-    return word;
+    String shown = word;
+    for (String password : passwordsIn(word)) {
+      shown = shown.replace(password, HIDDEN);
+    }
+    return shown;
   }
 
   /** Returns a text, such as a line of a log, with an asterisk for each character of a secret. */
@@ -122,11 +166,22 @@ public final class Secrets {
     return masked;
   }
 
-  /** Returns a value as text, and as its bytes are when {@link #erase} reads them. */
+  /**
+   * Returns a value and the passwords inside it, as text and as their bytes are when {@link #erase}
+   * reads them.
+   */
   private static List<String> spellings(String value) {
-    return COMMON.matcher(value).matches()
-        ? List.of()
-        : List.of(value, new String(value.getBytes(UTF_8), ISO_8859_1));
+    return Stream.concat(Stream.of(value), passwordsIn(value).stream())
+        .filter(secret -> !COMMON.matcher(secret).matches())
+        .flatMap(secret -> Stream.of(secret, new String(secret.getBytes(UTF_8), ISO_8859_1)))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether bytes have a secret that {@link #erase} would overwrite. */
+  public boolean occursIn(byte[] bytes) {
+    String text = new String(bytes, ISO_8859_1);
+    return !masked(text).equals(text);
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.ordeal.model.configuration;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +19,50 @@ class SecretsTest {
   private final Map<String, String> properties =
       Map.of("storePassword", "hunter2", "authToken", "ab", "inSyncReplicas", "2");
   private final Secrets secrets = Secrets.of(properties);
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"0.0.0.0/0\":{\"addr\":\"127.0.0.1:1080\",\"username\":\"u\",\"password\": \"Canary7\"}}",
+        "https://user:Canary7@127.0.0.1:4317",
+        "https://Canary7@127.0.0.1/",
+        "redis://:Canary7@127.0.0.1",
+        "jdbc:mysql://127.0.0.1/db?user=u&password=Canary7&ssl=true",
+        "PlainLoginModule required username=\"u\" password=\"Canary7\";",
+        "options=token=Canary7",
+        "Authorization: Bearer Canary7Canary7"
+      })
+  void shouldFindAPasswordInsideTheValueOfAnyProperty(String value) {
+    Map<String, String> given = Map.of("target", value);
+
+    assertThat(Secrets.hidden(given)).isEqualTo(Map.of("target", "***"));
+    assertThat(Secrets.hidden(List.of("--property", "target=" + value)))
+        .noneMatch(word -> word.contains("Canary7"));
+    assertThat(Secrets.of(given).masked("refused Canary7Canary7")).doesNotContain("Canary7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "secret-host:9876;other:9876",
+        "https://127.0.0.1:4317/a@b",
+        "n0-127.0.0.1:40911;n1-127.0.0.1:40912",
+        "{\"addr\":\"127.0.0.1:1080\",\"password\":\"\"}",
+        "/etc/secrets/server.pem"
+      })
+  void shouldShowAValueWithoutAPassword(String value) {
+    assertThat(Secrets.hidden(Map.of("target", value))).containsValue(value);
+  }
+
+  @Test
+  void shouldMaskThePasswordOfAnAccountOnItsOwnAndNotItsName() {
+    String account = "{\"accessKey\":\"rocketmq\",\"secretKey\":\"Canary7\"}";
+    Secrets inner = Secrets.of(Map.of("innerClientAuthenticationCredentials", account));
+
+    assertThat(inner.masked("User{rocketmq, Canary7}")).isEqualTo("User{rocketmq, *******}");
+    assertThat(inner.occursIn("\0Canary7\0".getBytes(UTF_8))).isTrue();
+    assertThat(inner.occursIn("\0rocketmq\0".getBytes(UTF_8))).isFalse();
+  }
 
   @Test
   void shouldHideSecretPropertiesAndNoOthers() {

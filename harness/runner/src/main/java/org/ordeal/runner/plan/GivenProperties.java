@@ -63,7 +63,7 @@ public final class GivenProperties {
       Duration time) {
     List<String> lacking =
         given.keySet().stream()
-            .filter(name -> Secrets.isSecret(name) && Secrets.HIDDEN.equals(given.get(name)))
+            .filter(name -> lacksSecret(name, given.getOrDefault(name, "")))
             .filter(name -> !AccessSettings.isAccount(name))
             .sorted()
             .toList();
@@ -217,5 +217,11 @@ public final class GivenProperties {
       }
     }
     return all;
+  }
+
+  /** A stored specification hides a whole value, and a stored command the password inside it. */
+  private static boolean lacksSecret(String name, String value) {
+    return value.equals(Secrets.HIDDEN)
+        || (!Secrets.isSecret(name) && Secrets.isSecret(name, value) && value.contains(Secrets.HIDDEN));
   }
 }

@@ -41,7 +41,7 @@ final class SimulationLimits {
     if (!new ClusterSecurity(spec).tls().isEmpty()) {
       return Optional.of("TLS");
     }
-    if (request.cluster().properties().keySet().stream().anyMatch(Secrets::isSecret)) {
+    if (!Secrets.of(request.cluster().properties()).isEmpty()) {
       return Optional.of("servers with a secret property");
     }
     if (spec.members().stream().map(spec::properties).anyMatch(StoreChoice::usesRocksDb)
