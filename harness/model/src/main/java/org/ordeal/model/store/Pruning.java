@@ -45,7 +45,7 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
             .filter(file -> !file.endsWith("results.json") || isRun(directory))
             .findFirst();
     if (results.isPresent()
-        && String.valueOf(directory.getFileName()).matches("\\d{8}T\\d{6}[.\\d]*")) {
+        && RunDirectory.isStamped(directory)) {
       if (!directory.toRealPath().endsWith(Path.of("audit").resolve(directory.getFileName()))
           && (!indexed || Files.exists(directory.resolve("nodes")))) {
         runs.add(new Pruning(directory, read(results.get()), indexed));

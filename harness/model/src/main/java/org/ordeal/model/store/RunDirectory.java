@@ -40,6 +40,7 @@ public record RunDirectory(Path path) {
           "schedule.json",
           "executed.json",
           "history.jsonl",
+          "history.jsonl.gz", // it would be read instead
           "latency.hlog",
           "evidence.json",
           "stores.json",
@@ -114,8 +115,8 @@ public record RunDirectory(Path path) {
     Path latest = store.resolve("latest");
     Path beside = store.resolve(".latest-" + ProcessHandle.current().pid());
     try {
-      if (Files.isDirectory(latest, LinkOption.NOFOLLOW_LINKS)) {
-        return; // do not replace a directory that the user made
+      if (Files.exists(latest, LinkOption.NOFOLLOW_LINKS) && !leadsToTry(latest)) {
+        return; // the user made it
       }
       Files.deleteIfExists(beside);
       Files.createSymbolicLink(beside, store.relativize(path));
@@ -124,6 +125,17 @@ public record RunDirectory(Path path) {
       // A file system without links loses the convenience and nothing else.
       FileTree.discard(beside);
     }
+  }
+
+  /** Returns whether a file is a link to a try, which may be gone. */
+  static boolean leadsToTry(Path link) throws IOException {
+    return Files.isSymbolicLink(link)
+        && (isStamped(Files.readSymbolicLink(link)) || Files.exists(link.resolve("run.json")));
+  }
+
+  /** Returns whether a directory has the name that Ordeal gives a try. */
+  static boolean isStamped(Path directory) {
+    return String.valueOf(directory.getFileName()).matches("\\d{8}T\\d{6}[.\\d]*");
   }
 
   private static String reason(IOException e) {

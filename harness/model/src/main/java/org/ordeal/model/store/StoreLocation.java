@@ -1,5 +1,9 @@
 package org.ordeal.model.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.io.InputStream;
+import java.util.TreeSet;
+import java.util.Map;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +27,7 @@ public final class StoreLocation {
   private static final Set<String> FOREIGN =
       Set.of("pom.xml", "build.gradle", "BUILD.bazel", "src", "commitlog", "consumequeue");
 
-  /** Each command that writes into a store leaves one of these at most four levels down. */
+  /** Each command that writes into a store leaves one of these at most {@link #DEPTH} levels down. */
   private static final Set<String> OWN =
       Set.of(
           "run.json",
@@ -34,16 +38,26 @@ public final class StoreLocation {
           "candidate.json",
           "cluster.kind",
           "gate-baseline",
-          "shards",
-          "explore-shards",
-          "entries",
-          "trials");
+          "explore-shards");
+
+  private static final int DEPTH = 8;
+
+  /** The files that a summary replaces in a store, each with a text near the top of Ordeal's own. */
+  private static final Map<String, String> SUMMARY =
+      Map.of(
+          "index.html", "href=\"summary.css\"",
+          "summary.md", "## Ordeal",
+          "junit.xml", "<testsuite name=\"ordeal");
+
+  private static final int TOP_BYTES = 1 << 16;
 
   private StoreLocation() {}
 
   /**
    * Returns the store of a command that names none: {@code store} in the working directory, or
    * {@code ordeal-store} if that name is taken by other files. Results stay where they are.
+   *
+   * @throws UsageException if the store has results and a page of the user's
    */
   public static Path byDefault(Path workingDirectory) {
     Path usual = workingDirectory.resolve(USUAL);
@@ -52,9 +66,10 @@ public final class StoreLocation {
       return substitute;
     }
     try (Stream<Path> files =
-        Files.exists(usual) ? Files.walk(usual.resolve("."), 4) : Stream.empty()) {
-      if (files.anyMatch(file -> OWN.contains(String.valueOf(file.getFileName())))) {
-        return usual;
+        Files.exists(usual) ? Files.walk(usual.resolve("."), DEPTH) : Stream.empty()) {
+      if (isOwnSummary(usual, "index.html")
+          || files.anyMatch(file -> OWN.contains(String.valueOf(file.getFileName())))) {
+        return checked(usual);
       }
       return Files.exists(substitute) || hasOtherFiles(usual) ? substitute : usual;
     } catch (IOException | UncheckedIOException unreadable) {
@@ -66,9 +81,9 @@ public final class StoreLocation {
     if (!Files.exists(folder)) {
       return false;
     }
-    // A store that was pruned to nothing keeps its folders, its link and its summary.
-    try (Stream<Path> files = Files.walk(folder.resolve("."), 4)) {
-      return !Files.isSymbolicLink(folder.resolve("latest"))
+    // A store that was pruned to nothing keeps its folders and its link.
+    try (Stream<Path> files = Files.walk(folder.resolve("."), DEPTH)) {
+      return !RunDirectory.leadsToTry(folder.resolve("latest"))
           && files
               .filter(Files::isRegularFile)
               .anyMatch(file -> !String.valueOf(file.getFileName()).startsWith("."));
@@ -78,7 +93,8 @@ public final class StoreLocation {
   /**
    * Returns a store that the user has named.
    *
-   * @throws UsageException if the folder has sources or a broker's data
+   * @throws UsageException if the folder has sources, a broker's data, or a file of the user's that
+   *     a summary would replace
    */
   public static Path checked(Path store) {
     Optional<String> foreign = foreignFile(store);
@@ -87,7 +103,22 @@ public final class StoreLocation {
           "%s cannot be the --store: it has %s, so it holds sources or a broker's data. Name a folder for Ordeal's results alone, such as %s."
               .formatted(store, foreign.get(), SUBSTITUTE));
     }
+    for (String name : new TreeSet<>(SUMMARY.keySet())) {
+      if (store.resolve(name).toFile().length() > 0 && !isOwnSummary(store, name)) {
+        throw new UsageException(
+            "%s cannot be the --store: Ordeal would replace its %s, which Ordeal did not write. Move that file, or name a folder for Ordeal's results alone, such as %s."
+                .formatted(store, name, SUBSTITUTE));
+      }
+    }
     return store;
+  }
+
+  private static boolean isOwnSummary(Path folder, String name) {
+    try (InputStream file = Files.newInputStream(folder.resolve(name))) {
+      return new String(file.readNBytes(TOP_BYTES), UTF_8).contains(SUMMARY.get(name));
+    } catch (IOException absentOrUnreadable) {
+      return false;
+    }
   }
 
   private static Optional<String> foreignFile(Path folder) {

@@ -1,5 +1,6 @@
 package org.ordeal.model.store;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +27,9 @@ class StoreLocationTest {
     "store/pom.xml store/log/20270101T000000.000/run.json, ordeal-store",
     "store/commitlog/00000000000000000000, ordeal-store",
     "store/store.go, ordeal-store",
+    "store/entries/index.js, ordeal-store",
+    "store/index.html, ordeal-store",
+    "store/matrix/a/entries/b/log/20270101T000000.000/run.json store/notes.txt, store",
     "store, ordeal-store",
     "ordeal-store/ledger.jsonl, ordeal-store"
   })
@@ -33,6 +37,35 @@ class StoreLocationTest {
     create(files);
 
     assertThat(StoreLocation.byDefault(here)).isEqualTo(here.resolve(store));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"index.html", "summary.md", "junit.xml"})
+  void shouldRefuseAFolderInWhichASummaryWouldReplaceAFileOfTheUser(String name) throws IOException {
+    create("store/ledger.jsonl");
+    Files.writeString(here.resolve("store").resolve(name), "Our notes on Ordeal");
+
+    assertThatThrownBy(() -> StoreLocation.checked(here.resolve("store")))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("would replace its " + name);
+    assertThatThrownBy(() -> StoreLocation.byDefault(here)).hasMessageContaining(name);
+  }
+
+  @Test
+  void shouldMoveOnlyItsOwnLinkToTheLatestRun() throws IOException {
+    Path latest = Files.writeString(here.resolve("latest"), "1.2");
+    RunDirectory.create(here, "log");
+    assertThat(latest).hasContent("1.2");
+
+    Files.delete(latest);
+    Files.createSymbolicLink(latest, Path.of("release-1.2"));
+    RunDirectory.create(here, "log");
+    assertThat(Files.readSymbolicLink(latest)).hasToString("release-1.2");
+
+    Files.delete(latest);
+    FileTree.delete(RunDirectory.create(here, "log").path());
+    Path last = RunDirectory.create(here, "log").path();
+    assertThat(latest.toRealPath()).isEqualTo(last.toRealPath());
   }
 
   @Test
