@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.verdict.evidence.Phases;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,11 +33,26 @@ public final class KilledRun {
    */
   public static Optional<History> history(RunDirectory run) throws IOException {
     // The evidence follows the history. Without it, history.jsonl may be half written.
-    if (run.evidence().isPresent() || !Files.isDirectory(run.file("nodes"))) {
+    if (run.evidence().isPresent()) {
       return Optional.empty();
     }
+    HistoryFile recorded = recorded(run, 0);
+    try {
+      History merged =
+          History.of(HistoryMerge.open(recorded.clients(), recorded.events().iterator()));
+      return Optional.of(merged)
+          .filter(all -> all.positions().count() > Iterables.size(recorded.events()));
+    } catch (UncheckedIOException unreadable) {
+      throw unreadable.getCause();
+    }
+  }
+
+  /** Finds the files of the clients, and reads the journal. No client may run any more. */
+  static HistoryFile recorded(RunDirectory run, long startMillis) throws IOException {
+    Path nodes = run.file("nodes");
+    List<Path> all = Files.isDirectory(nodes) ? FileTree.directories(nodes) : List.of();
     List<Path> clients =
-        FileTree.directories(run.file("nodes")).stream()
+        all.stream()
             .filter(node -> NodeKind.CLIENT.names(String.valueOf(node.getFileName())))
             .sorted()
             .toList();
@@ -43,11 +60,8 @@ public final class KilledRun {
     if (Files.exists(run.file(JOURNAL))) {
       HistoryReader.readAll(HistorySource.of(run.file(JOURNAL)), (event, _) -> events.add(event));
     }
-    try {
-      History merged = History.of(HistoryMerge.open(clients, events.iterator()));
-      return Optional.of(merged).filter(all -> all.positions().count() > events.size());
-    } catch (UncheckedIOException unreadable) {
-      throw unreadable.getCause();
-    }
+    Phases phases = Phases.of(List.of(), Long.MAX_VALUE);
+    // Without the records of the faults, no latency can be given to a phase: so none is logged.
+    return new HistoryFile(clients, events, phases, -1, startMillis, host -> host);
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
+import org.ordeal.history.HistoryFormatException;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 
 import java.io.IOException;
@@ -193,7 +195,7 @@ public final class Run {
     } catch (OrdealException refused) {
       facts.addInconclusive(String.valueOf(refused.getMessage()));
       interruption.done(Thread.currentThread());
-      results.abandon(facts.history(clock.startMillis()), facts.evidence(), refused.exitCode());
+      results.abandon(history(run), facts.evidence(), refused.exitCode());
       throw refused;
     }
     interruption.done(Thread.currentThread());
@@ -201,9 +203,23 @@ public final class Run {
     Thread.interrupted();
     progress.phase("check");
     if (!stored) {
-      results.store(facts.history(clock.startMillis()), facts.evidence());
+      results.store(history(run), facts.evidence());
     }
     return results.judgeAndSeal();
+  }
+
+  /** Returns the history so far. A simulation that broke off has taken its facts with it. */
+  private HistoryFile history(RunDirectory run) {
+    if (plan.request().cluster().simulated()) {
+      try {
+        return KilledRun.recorded(run, clock.startMillis());
+      } catch (IOException | HistoryFormatException unreadable) {
+        facts.addInconclusive(
+            INCOMPLETE_HISTORY,
+            "The files of the clients cannot be read: %s.".formatted(unreadable.getMessage()));
+      }
+    }
+    return facts.history(clock.startMillis());
   }
 
   /** Has the run recorded in a simulation, and returns whether history and evidence are stored. */

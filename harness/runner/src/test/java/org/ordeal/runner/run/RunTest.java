@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import java.util.zip.GZIPOutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -109,6 +110,12 @@ class RunTest {
       assertThat(changed.reason()).contains(name);
       Files.writeString(run.file(name), whole);
     }
+    try (var other = new GZIPOutputStream(Files.newOutputStream(run.file("history.jsonl.gz")))) {
+      Files.copy(run.file("history.jsonl"), other);
+    }
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).reason())
+        .contains("history.jsonl.gz was added after the seal");
+    Files.delete(run.file("history.jsonl.gz"));
     Files.delete(run.file(Seal.NAME));
     assertThat(Judge.of(run).judge(CheckBudget.standard()).reason())
         .startsWith("The run proves nothing: The run has no seal.json");
@@ -126,6 +133,27 @@ class RunTest {
 
     Results results =
         Judge.of(run, KilledRun.history(run).orElseThrow()).judge(CheckBudget.standard());
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(results.messages().acknowledged())
+        .isEqualTo(whole.results().messages().acknowledged());
+  }
+
+  @Test
+  void shouldStoreTheHistoryOfASimulationThatBrokeOffFromTheFilesOfItsClients() throws Exception {
+    RunOutcome whole =
+        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
+    RunDirectory run = whole.directory();
+    for (String name : List.of(Seal.NAME, "results.json", "evidence.json", "history.jsonl")) {
+      Files.delete(run.file(name));
+    }
+    RunFacts facts = new RunFacts();
+    facts.addInconclusive("The JVM of the simulation ended.");
+
+    Results results =
+        RunResults.of(run, Progress.onlyVerdicts(_ -> {}))
+            .conclude(KilledRun.recorded(run, 0), facts.evidence())
+            .results();
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.UNKNOWN);
     assertThat(results.messages().acknowledged())
