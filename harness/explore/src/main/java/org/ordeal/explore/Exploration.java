@@ -1,5 +1,7 @@
 package org.ordeal.explore;
 
+import org.ordeal.cluster.runtime.ServerDirectory;
+import org.ordeal.model.store.PrivateDirectory;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
@@ -98,7 +100,7 @@ import org.ordeal.verdict.findings.KnownDefects;
  */
 public final class Exploration {
 
-  private static final String RECORD = "disk.record";
+  static final String RECORD = "disk.record";
   private static final String LEDGER = "ledger.json";
   private static final String MOMENT = "crash.json";
 
@@ -203,15 +205,23 @@ public final class Exploration {
         boolean _ = Thread.interrupted();
       }
     }
+    if (Files.exists(directory.resolve(LEDGER)) && Files.notExists(directory.resolve(RECORD))) {
+      notes.add(
+          "The broker wrote a secret property into its store. So the record was not kept, and the kept images have asterisks in its place.");
+    }
     return conclude();
   }
 
   private void explore(ExplorationFixture fixture, @Nullable Path earlier)
       throws IOException, ClusterException, InterruptedException {
     progress.phase(earlier == null ? "record" : "start");
-    Path file = directory.resolve(RECORD);
+    Path file = fixture.record();
     Ledger ledger = null;
     if (earlier != null) {
+      if (Files.notExists(earlier.resolve(RECORD))) {
+        throw new UsageException(
+            "%s has no %s. Explore again without --record.".formatted(earlier, RECORD));
+      }
       ledger = Ledger.read(earlier.resolve(LEDGER));
       Files.copy(earlier.resolve(RECORD), file);
     }
@@ -381,20 +391,27 @@ public final class Exploration {
     return violation.isEmpty();
   }
 
+  /** Writes the smallest image of each group, and returns the groups. */
+  private List<FailureGroup> keepImages(List<FailingImages.Kept> images) throws IOException {
+    List<FailureGroup> groups = new ArrayList<>();
+    try (PrivateDirectory files = ServerDirectory.open(directory, cluster.brokerProperties())) {
+      for (FailingImages.Kept kept : images) {
+        Path home = files.path().resolve(kept.group().directory());
+        kept.image().writeTo(Files.createDirectories(home.resolve("store")));
+        Documents.write(home.resolve(MOMENT), kept.image().moment());
+        groups.add(kept.group());
+      }
+      files.publishAll();
+    }
+    return groups;
+  }
+
   private ExplorationResults conclude() throws IOException {
     Effort effort =
         search == null
             ? new Effort(0, 0, 0, List.of(), Obligations.NONE, Map.of())
             : search.effort();
-    List<FailureGroup> groups = new ArrayList<>();
-    for (FailingImages.Kept kept :
-        search == null ? List.<FailingImages.Kept>of() : search.groups()) {
-      Path home = directory.resolve(kept.group().directory());
-      Path store = Files.createDirectories(home.resolve("store"));
-      kept.image().writeTo(store);
-      Documents.write(home.resolve(MOMENT), kept.image().moment());
-      groups.add(kept.group());
-    }
+    List<FailureGroup> groups = keepImages(search == null ? List.of() : search.groups());
     groups.addAll((int) groups.stream().filter(FailureGroup::fails).count(), withoutCrash);
     notes.addAll(effort.hardlyTested());
     ExplorationSpec shown = spec.with(Secrets.hidden(spec.configuration().properties()));

@@ -1,5 +1,6 @@
 package org.ordeal.explore;
 
+import org.ordeal.model.configuration.Secrets;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.DirectoryStream;
@@ -108,6 +109,11 @@ final class ExplorationFixture implements RecordedLoad.RecordedDisk, AutoCloseab
   /** Returns a directory for files that nobody needs afterwards; in memory if there is room. */
   Path scratch() {
     return scratch;
+  }
+
+  /** Returns the file for the record of the load. It reaches the results unless it has a secret. */
+  Path record() {
+    return directory.resolve(Exploration.RECORD);
   }
 
   /** Returns the file for the output of the helper JVM, which may quote the broker's settings. */
@@ -261,6 +267,7 @@ final class ExplorationFixture implements RecordedLoad.RecordedDisk, AutoCloseab
         directory.resolve("nodes").resolve(NodeKind.BROKER.node(0)).resolve("store"));
     FileTree.delete(scratch);
     try (files) {
+      RecordSecrets.deleteIfSecret(record(), Secrets.of(spec.brokerProperties()));
       files.publishAll();
     }
   }
