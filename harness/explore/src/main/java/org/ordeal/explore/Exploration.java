@@ -1,7 +1,5 @@
 package org.ordeal.explore;
 
-import org.ordeal.cluster.runtime.ServerDirectory;
-import org.ordeal.model.store.PrivateDirectory;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
@@ -34,6 +32,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.cluster.runtime.MountTrial;
+import org.ordeal.cluster.runtime.ServerDirectory;
 import org.ordeal.explore.check.CrashGuarantee;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageCheck;
@@ -80,6 +79,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
+import org.ordeal.model.store.PrivateDirectory;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.run.Progress;

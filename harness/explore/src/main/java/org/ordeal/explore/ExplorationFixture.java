@@ -1,6 +1,5 @@
 package org.ordeal.explore;
 
-import org.ordeal.model.configuration.Secrets;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.DirectoryStream;
@@ -43,6 +42,7 @@ import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.PrivateDirectory;
 

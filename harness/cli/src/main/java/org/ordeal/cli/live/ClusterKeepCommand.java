@@ -6,7 +6,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.ordeal.cli.console.Subcommand;
@@ -64,7 +66,10 @@ final class ClusterKeepCommand extends Subcommand {
     System.setProperty(ClusterCommand.CLIENT_LOG, "rmq.client.logback.xml");
     System.setProperty("rocketmq.log.root", directory.resolve("client").toString());
     System.setProperty("rocketmq.log.level", "WARN");
-    try (RunningCluster cluster = launch(directory, err);
+    ClusterSpec asked = options.spec(); // may choose the system
+    SystemUnderTest system = Systems.resolve(options.tested.system, err::println);
+    try (ClusterNodeFiles files = claim(system, asked);
+        RunningCluster cluster = launch(system, asked, files.path(), err);
         PublishedPorts ports = PublishedPorts.open();
         RouteGateway own = gateway(cluster, address -> address);
         RouteGateway gateway = gateway(cluster, ports::publish);
@@ -77,7 +82,8 @@ final class ClusterKeepCommand extends Subcommand {
                 options.rate,
                 directory.resolve("client/operations"));
         LiveServer page = LiveServer.start(live, options.port)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> end(page, live, cluster, directory)));
+      Runtime.getRuntime()
+          .addShutdownHook(new Thread(() -> end(page, live, cluster, files, directory)));
       ClusterFile file = describe(cluster, gateway, page.address());
       file.write(directory);
       ClusterCommand.explain(file, out);
@@ -96,12 +102,16 @@ final class ClusterKeepCommand extends Subcommand {
     }
   }
 
-  private RunningCluster launch(Path directory, PrintWriter err)
-      throws ClusterException, IOException, InterruptedException {
-    ClusterSpec cluster = options.spec(); // may choose the system
-    SystemUnderTest system = Systems.resolve(options.tested.system, err::println);
-
+  private ClusterNodeFiles claim(SystemUnderTest system, ClusterSpec cluster) throws IOException {
     place.claim(system.name(), cluster.topology());
+    Map<String, String> properties = new HashMap<>();
+    cluster.members().forEach(node -> properties.putAll(cluster.properties(node)));
+    return new ClusterNodeFiles(place.path(), properties);
+  }
+
+  private RunningCluster launch(
+      SystemUnderTest system, ClusterSpec cluster, Path directory, PrintWriter err)
+      throws ClusterException, IOException, InterruptedException {
     return Runtimes.named("process")
         .launch(
             new Launch(
@@ -130,10 +140,19 @@ final class ClusterKeepCommand extends Subcommand {
   }
 
   private static void end(
-      LiveServer page, ManualCluster live, RunningCluster cluster, Path directory) {
+      LiveServer page,
+      ManualCluster live,
+      RunningCluster cluster,
+      ClusterNodeFiles files,
+      Path directory) {
     page.close();
     live.close();
     cluster.close();
+    try {
+      files.close();
+    } catch (IOException e) {
+      System.err.println("The files of the nodes were not kept: " + e.getMessage());
+    }
     try {
       ClusterFile.remove(directory);
     } catch (IOException e) {

@@ -1,7 +1,5 @@
 package org.ordeal.model.configuration;
 
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,13 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The properties that servers get and nobody else may see. A property is secret if its name
- * says so, or if its value has a password inside, as a URL or a JSON object can. Immutable.
+ * The properties that servers get and nobody else may see. A property is secret if its name says
+ * so, or if its value has a password inside, as a URL or a JSON object can. Immutable.
  */
 public final class Secrets {
 
@@ -62,7 +62,10 @@ public final class Secrets {
   /** Returns the secrets among properties. */
   public static Secrets of(Map<String, String> properties) {
     Map<String, String> secret = new TreeMap<>(properties);
-    secret.entrySet().removeIf(entry -> !isSecret(entry.getKey(), entry.getValue()) || entry.getValue().isEmpty());
+    secret
+        .entrySet()
+        .removeIf(
+            entry -> !isSecret(entry.getKey(), entry.getValue()) || entry.getValue().isEmpty());
     return new Secrets(secret);
   }
 

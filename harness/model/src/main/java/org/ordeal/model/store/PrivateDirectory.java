@@ -10,7 +10,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.Secrets;
@@ -28,6 +30,7 @@ public final class PrivateDirectory implements Closeable {
   private final Path published;
   private final Secrets secrets;
   private final @Nullable FileChannel lock;
+  private final Set<String> borrowed = new HashSet<>();
 
   private PrivateDirectory(Path path, Path published, Secrets secrets, @Nullable FileChannel lock) {
     this.path = path;
@@ -87,6 +90,20 @@ public final class PrivateDirectory implements Closeable {
   }
 
   /**
+   * Copies a folder of the store, if it exists, so that servers continue with its data. The store
+   * keeps that folder until {@link #publish} replaces it.
+   */
+  public void borrow(String folder) throws IOException {
+    if (lock != null && Files.isDirectory(published.resolve(folder))) {
+      FileTree.copy(
+          published.resolve(folder).toRealPath(),
+          Files.createDirectory(path.resolve(folder)),
+          NOFOLLOW_LINKS);
+      borrowed.add(folder);
+    }
+  }
+
+  /**
    * Erases the secrets in a file or folder, and moves it into the store. Nobody may write it now.
    *
    * @throws IOException if a secret may be left; then nothing is moved
@@ -96,6 +113,9 @@ public final class PrivateDirectory implements Closeable {
       return;
     }
     secrets.erase(path.resolve(name));
+    if (borrowed.remove(name)) {
+      FileTree.empty(published.resolve(name).toRealPath()); // else deleted files would come back
+    }
     List<Path> all;
     try (Stream<Path> files = Files.walk(path.resolve(name))) {
       all = files.toList();

@@ -44,8 +44,7 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
             // Other tools write a results.json, too.
             .filter(file -> !file.endsWith("results.json") || isRun(directory))
             .findFirst();
-    if (results.isPresent()
-        && RunDirectory.isStamped(directory)) {
+    if (results.isPresent() && RunDirectory.isStamped(directory)) {
       if (!directory.toRealPath().endsWith(Path.of("audit").resolve(directory.getFileName()))
           && (!indexed || Files.exists(directory.resolve("nodes")))) {
         runs.add(new Pruning(directory, read(results.get()), indexed));

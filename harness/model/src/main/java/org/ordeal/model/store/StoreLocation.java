@@ -1,15 +1,16 @@
 package org.ordeal.model.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.io.InputStream;
-import java.util.TreeSet;
-import java.util.Map;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ordeal.model.failure.UsageException;
 
@@ -27,7 +28,9 @@ public final class StoreLocation {
   private static final Set<String> FOREIGN =
       Set.of("pom.xml", "build.gradle", "BUILD.bazel", "src", "commitlog", "consumequeue");
 
-  /** Each command that writes into a store leaves one of these at most {@link #DEPTH} levels down. */
+  /**
+   * Each command that writes into a store leaves one of these at most {@link #DEPTH} levels down.
+   */
   private static final Set<String> OWN =
       Set.of(
           "run.json",
@@ -42,7 +45,9 @@ public final class StoreLocation {
 
   private static final int DEPTH = 8;
 
-  /** The files that a summary replaces in a store, each with a text near the top of Ordeal's own. */
+  /**
+   * The files that a summary replaces in a store, each with a text near the top of Ordeal's own.
+   */
   private static final Map<String, String> SUMMARY =
       Map.of(
           "index.html", "href=\"summary.css\"",

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,24 @@ class PrivateDirectoryTest {
 
   @TempDir Path run;
   @TempDir Path root;
+
+  @Test
+  void shouldReplaceABorrowedFolderOnlyWhenItIsPublished() throws IOException {
+    Path nodes = Files.createDirectory(run.resolve("nodes"));
+    Files.writeString(nodes.resolve("abort"), "1");
+    Files.writeString(nodes.resolve("log"), "first");
+    try (PrivateDirectory own = PrivateDirectory.open(run, SECRETS, root)) {
+      own.borrow("nodes");
+      Files.delete(own.path().resolve("nodes/abort"));
+      Files.writeString(own.path().resolve("nodes/log"), " Canary7", StandardOpenOption.APPEND);
+      assertThat(nodes.resolve("log")).hasContent("first");
+
+      own.publishAll();
+    }
+
+    assertThat(FileTree.files(run)).containsExactly(nodes.resolve("log"));
+    assertThat(nodes.resolve("log")).hasContent("first *******");
+  }
 
   @Test
   void shouldKeepASecretOutOfTheStoreAtAnyMoment() throws IOException {

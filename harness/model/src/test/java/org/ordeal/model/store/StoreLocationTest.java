@@ -1,6 +1,5 @@
 package org.ordeal.model.store;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.model.failure.UsageException;
 
 class StoreLocationTest {
@@ -41,7 +41,8 @@ class StoreLocationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"index.html", "summary.md", "junit.xml"})
-  void shouldRefuseAFolderInWhichASummaryWouldReplaceAFileOfTheUser(String name) throws IOException {
+  void shouldRefuseAFolderInWhichASummaryWouldReplaceAFileOfTheUser(String name)
+      throws IOException {
     create("store/ledger.jsonl");
     Files.writeString(here.resolve("store").resolve(name), "Our notes on Ordeal");
 

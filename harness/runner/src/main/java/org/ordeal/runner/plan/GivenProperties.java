@@ -222,6 +222,8 @@ public final class GivenProperties {
   /** A stored specification hides a whole value, and a stored command the password inside it. */
   private static boolean lacksSecret(String name, String value) {
     return value.equals(Secrets.HIDDEN)
-        || (!Secrets.isSecret(name) && Secrets.isSecret(name, value) && value.contains(Secrets.HIDDEN));
+        || (!Secrets.isSecret(name)
+            && Secrets.isSecret(name, value)
+            && value.contains(Secrets.HIDDEN));
   }
 }

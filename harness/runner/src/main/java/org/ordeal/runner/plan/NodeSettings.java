@@ -170,7 +170,8 @@ public record NodeSettings(Servers servers, SystemTraits system, Map<String, Str
         .removeIf(
             key ->
                 GivenProperties.decided(key)
-                    || (Secrets.isSecret(key, file.getOrDefault(key, "")) && !AccessSettings.isAccount(key))
+                    || (Secrets.isSecret(key, file.getOrDefault(key, ""))
+                        && !AccessSettings.isAccount(key))
                     || HarnessSetting.leavingOut(key).isPresent());
     kept.putAll(given);
     return kept;

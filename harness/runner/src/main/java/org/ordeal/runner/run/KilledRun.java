@@ -1,6 +1,5 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.verdict.evidence.Phases;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +15,7 @@ import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /** Reads what a run has recorded that was killed before it could write its history. */

@@ -1,7 +1,6 @@
 package org.ordeal.runner.run;
 
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
-import org.ordeal.history.HistoryFormatException;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 
 import java.io.IOException;
@@ -31,6 +30,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.process.RestartFault;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.LoadPaused;
+import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;

@@ -1,6 +1,5 @@
 package org.ordeal.runner.run;
 
-import java.util.zip.GZIPOutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.HdrHistogram.HistogramLogReader;
 import org.assertj.core.api.ThrowingConsumer;
 import org.jspecify.annotations.Nullable;
