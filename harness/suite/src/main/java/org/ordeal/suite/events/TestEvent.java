@@ -32,6 +32,7 @@ import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.verdict.guarantee.FaultImpact;
 import org.ordeal.verdict.guarantee.Guarantees;
+import org.ordeal.workloads.RehearsalWorkload;
 
 /**
  * A row of {@code ordeal test}: one trial of any fault of the {@link FaultCatalogue}, or {@link
@@ -204,6 +205,9 @@ public record TestEvent(@JsonValue String name, String title, long millis)
     List<String> nodes = List.of();
     long lasts = millis;
     if (equals(KILL) && run.cluster().groups() * run.cluster().groupSize() > 1) {
+      if (!run.load().workload().equals(RehearsalWorkload.NAME)) {
+        return step; // Only that workload has clients which ask for routes every 30 s.
+      }
       lasts = RunPlan.LONG_OUTAGE_MILLIS; // Clients have another broker to move to.
     } else if (equals(POWER_ONE) || equals(POWER_ALL)) {
       fault += "@setup=durable"; // The user's topics are older than those of a test.

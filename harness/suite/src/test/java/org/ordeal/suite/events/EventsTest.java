@@ -52,6 +52,7 @@ import org.ordeal.suite.events.TestReport.TestedCluster;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.program.ProgramResult;
 import org.ordeal.verdict.program.ProgramResult.Covered;
+import org.ordeal.workloads.RehearsalWorkload;
 
 class EventsTest {
 
@@ -433,6 +434,14 @@ class EventsTest {
   }
 
   @Test
+  void shouldKeepAMasterDownUntilDefaultClientsHaveMoved() {
+    RunSpec test = RunSpec.of(RehearsalWorkload.NAME).withSystem("rocketmq:5.5.1");
+
+    assertThat(TestEvent.KILL.plan(test).schedule().faults().getLast().durationMillis())
+        .isEqualTo(45_000);
+  }
+
+  @Test
   void shouldMeasureSpeedApartFromTheEvents() {
     assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
     RunSpec cluster = apache(Topology.DLEDGER).withWarmUp(Duration.ofMinutes(5));
@@ -460,7 +469,7 @@ class EventsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "kill:master, kill:leader, 45000",
+    "kill:master, kill:leader, 10000",
     "rolling-restart, rolling-restart:all, 0",
     "disk-stall, disk-stall:leader, 8000",
     "power-loss, power-loss:leader, 10000",
