@@ -301,6 +301,7 @@ public final class BrokerSpeed {
       return side;
     } catch (Exception e) {
       producer.shutdown();
+      cluster.warnings().forEach(System.err::println);
       cluster.close();
       throw e;
     }
