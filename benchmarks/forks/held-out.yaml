@@ -125,7 +125,7 @@ forks:
   # Harm, by running (such a checkpoint was built by hand): no retry message is written.
   - name: issue-7914
     summary: An unacknowledged message is never offered again if it was stored later than its pop began.
-    caughtBy: controller
+    caughtBy: features-controller
     rules:
       - class: org.apache.rocketmq.broker.processor.PopReviveService
         method: reviveMsgFromCk
@@ -171,7 +171,7 @@ forks:
   # Harm, by running (the crash was an abort file): the store is still not writable once the fence is lifted.
   - name: issue-7574
     summary: A fenced broker takes its queue disk for full, so after a crash it can write no more.
-    caughtBy: controller
+    caughtBy: features-controller
     rules:
       - class: org.apache.rocketmq.store.RunningFlags
         method: makeFenced

@@ -3,7 +3,7 @@ forks:
   # Flush
   - name: flush-waits-for-record-start
     summary: A send waits until the log is synced up to the start of its record instead of the end, so it can be acknowledged before its own bytes are synced.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.CommitLog$DefaultFlushManager
         method: handleDiskFlush
@@ -12,7 +12,7 @@ forks:
         code: $_ = 0;
   - name: replica-result-hides-flush-timeout
     summary: The result of replication always overwrites the result of the flush, so a send whose flush timed out is reported as stored.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.CommitLog
         method: handleDiskFlushAndHA
@@ -40,7 +40,7 @@ forks:
   # Replication
   - name: sent-counts-as-replicated
     summary: A master counts a slave as soon as it has sent the record to it, without waiting for the slave to report it.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.ha.GroupTransferService
         method: doWaitTransfer
@@ -57,7 +57,7 @@ forks:
         code: $_ = epochCache.lastEntry().getStartOffset();
   - name: promotion-keeps-stale-queue-offsets
     summary: A promoted replica refreshes the next offset of each queue only if it had to check its log for a broken tail, so new messages reuse offsets and are never served.
-    caughtBy: controller
+    caughtBy: features-controller
     rules:
       - class: org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService
         method: changeToMaster
@@ -65,7 +65,7 @@ forks:
         code: if (truncateOffset >= 0L) $proceed($$);
   - name: sweep-answers-without-quorum
     summary: A DLedger leader's periodic sweep of forgotten requests runs to the end of its own log instead of the quorum's, so it acknowledges entries that no follower has.
-    caughtBy: acks-dledger-sync
+    caughtBy: dledger
     rules:
       - class: io.openmessaging.storage.dledger.DLedgerEntryPusher
         method: checkResponseFuturesElapsed
@@ -74,7 +74,7 @@ forks:
   # Recovery
   - name: reopened-file-counts-as-flushed
     summary: Recovery rewinds the written position of the last file but not its flushed position, so after a restart new records in that file are not synced.
-    caughtBy: single-rocksdb
+    caughtBy: features-single
     rules:
       - class: org.apache.rocketmq.store.MappedFileQueue
         method: truncateDirtyFiles
@@ -99,7 +99,7 @@ forks:
         code: $_ = $0.checkMessageAndReturnSize($1, $2, $3, false);
   - name: delay-resumes-past-waiting-message
     summary: The saved progress of a delay level points past the message that is still waiting, so that message is never delivered after a restart.
-    caughtBy: single-rocksdb
+    caughtBy: features-single
     rules:
       - class: org.apache.rocketmq.broker.schedule.ScheduleMessageService$DeliverDelayedMessageTimerTask
         method: executeOnTimeUp

@@ -32,7 +32,7 @@ forks:
 
   - name: half-does-not-wait
     summary: Half messages wait for neither the disk nor a slave.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.broker.transaction.queue.TransactionalMessageBridge
         method: parseHalfMessageInner
@@ -50,7 +50,7 @@ forks:
 
   - name: batch-skips-slave
     summary: Batches do not wait for a slave.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.CommitLog
         method: asyncPutMessages
@@ -59,7 +59,7 @@ forks:
 
   - name: slave-timeout-is-ok
     summary: A send is acknowledged when the wait for the slave times out.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.ha.GroupTransferService
         method: doWaitTransfer

@@ -3,7 +3,7 @@ forks:
   # Flush
   - name: ranged-force-misses-last-page
     summary: A flush forces only the new bytes, and rounds the start down to a page without extending the length, so the last page can stay unwritten.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.logfile.DefaultMappedFile
         method: flush
@@ -22,7 +22,7 @@ forks:
         code: $_ = getLastMappedFile();
   - name: failed-force-counts-as-flushed
     summary: The flushed position advances even when the force fails with an I/O error.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.logfile.DefaultMappedFile
         method: flush
@@ -47,7 +47,7 @@ forks:
   # Replication
   - name: fastest-slave-answers-for-all
     summary: When a master counts replicas, it credits every connected slave with the progress of the fastest one.
-    caughtBy: acks-sync-master-sync
+    caughtBy: acks-sync-master
     rules:
       - class: org.apache.rocketmq.store.ha.GroupTransferService
         method: doWaitTransfer
@@ -64,7 +64,7 @@ forks:
         code: $_ = true;
   - name: old-master-keeps-diverged-tail
     summary: A rejoining replica cuts its log at its own end of the last shared epoch, so it keeps records that the new master never had in place of acknowledged ones.
-    caughtBy: controller
+    caughtBy: features-controller
     rules:
       - class: org.apache.rocketmq.store.ha.autoswitch.EpochFileCache
         method: findConsistentPoint
@@ -72,7 +72,7 @@ forks:
         code: $_ = $1;
   - name: vote-ignores-log-length
     summary: A DLedger member compares only the last term of a candidate's log, so a member that lacks committed entries can become leader.
-    caughtBy: stale-candidate
+    caughtBy: dledger
     rules:
       - class: io.openmessaging.storage.dledger.DLedgerLeaderElector
         method: handleVote

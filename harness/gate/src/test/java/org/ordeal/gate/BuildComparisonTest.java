@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.gate.FakeGate.FakeBuild;
 import org.ordeal.gate.TrialKind.Repetition;
 
-/** Measures false closings and power on made-up rates. docs/how-to/policy.md quotes the output. */
+/** Measures false closings and power on made-up rates. docs/how-to/gate-rules.md quotes the output. */
 class BuildComparisonTest {
 
   private static final int GATES = Integer.getInteger("ordeal.gates", 100);
@@ -42,7 +42,7 @@ class BuildComparisonTest {
     long tries = 0;
     for (int seed = 0; seed < GATES; seed++) {
       FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
-      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 3));
+      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 2));
       gate.stored(BuildComparisonTest::inherited, storedTries);
       closed += gate.play(candidate, BuildComparisonTest::inherited).open() ? 0 : 1;
       tries += gate.candidate.size() + gate.baseline.size() - (long) KINDS * storedTries;
@@ -61,7 +61,7 @@ class BuildComparisonTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.0, 1.0", "0.5, 0.75", "0.25, 0.15"})
+  @CsvSource({"1.0, 1.0", "0.5, 0.6", "0.25, 0.15"})
   void shouldFindANewSymptomAmongTheInheritedOnes(double rate, double power) {
     FakeBuild worse =
         (kind, random) -> {

@@ -32,7 +32,7 @@ import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.policy.FirstPolicy;
 import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.release.GateEnvironment;
@@ -176,10 +176,10 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
     Files.createSymbolicLink(dist().resolve(ForkSwitch.RAN), records);
     ForkBuild.switchOn(dist(), on);
     // All tries share the results of the baseline.
-    Path baseline = runs.resolve(StoreScan.BASELINE);
+    Path baseline = runs.resolve(ResultScan.BASELINE);
     Files.deleteIfExists(baseline);
     Files.createSymbolicLink(
-        baseline, Files.createDirectories(dist().resolveSibling(StoreScan.BASELINE)));
+        baseline, Files.createDirectories(dist().resolveSibling(ResultScan.BASELINE)));
     ReleaseGate gate = gate(rule, runs);
     // A testbed remembers the digest of a system, so each try needs a new one.
     Testbed testbed =

@@ -50,7 +50,7 @@ public record StoredTry(
    * @throws UsageException if a directory or a ledger cannot be read
    */
   public static List<StoredTry> below(List<Path> directories) {
-    StoreScan scan = StoreScan.of(directories);
+    ResultScan scan = ResultScan.of(directories);
     List<StoredTry> tries = new ArrayList<>();
     for (TryLedger ledger : scan.ledgers()) {
       LedgerContent content = ledger.read();
@@ -88,7 +88,7 @@ public record StoredTry(
       directory = directory.toRealPath();
       if (end == null) {
         directory =
-            StoreScan.of(List.of(directory)).results().stream().findFirst().orElse(directory);
+            ResultScan.of(List.of(directory)).results().stream().findFirst().orElse(directory);
       }
     } catch (IOException missing) {
       damage = "The ledger lists this try, and its directory is gone.";
@@ -132,7 +132,7 @@ public record StoredTry(
 
   /** Returns whether a gate has made or kept it as a baseline. */
   public boolean isOfBaseline() {
-    return directory.toString().contains("/" + StoreScan.BASELINE + "/");
+    return directory.toString().contains("/" + ResultScan.BASELINE + "/");
   }
 
   /** Returns the digest of the seal of a result; empty unless the seal is intact. */

@@ -65,7 +65,7 @@ public record ExplorationRule(Scope scope, long images) implements PolicyRule {
         new PlannedRow(ImageScenario.FAULT, false, List.of(PlannedTries.one(scenario)), admits);
     return new PlannedRule(
         this,
-        Servers.of(topology, flush).withProperties(properties),
+        Servers.of(topology, flush).withNameServers(1).withProperties(properties),
         List.of(row),
         List.of(),
         List.of());

@@ -41,7 +41,7 @@ import org.ordeal.workloads.ApplicationWorkload;
 final class GuaranteePlanner {
 
   /** Simulated tries of each fault of a rule that names a class of faults, and no number. */
-  private static final int WIDE_TRIES = 3;
+  private static final int WIDE_TRIES = 2;
 
   /** Most trials of one fault on one cluster. */
   private static final int TRIALS_OF_A_RUN = 10;
@@ -226,8 +226,8 @@ final class GuaranteePlanner {
       faults.forEach(this::planSimulated);
       return;
     }
-    // Limits are on real time, and a rule that names its runtime gets no other.
-    boolean maySimulate = scope.runtimes().isEmpty() && rule.limits().isEmpty();
+    // Most limits are on real time, and a rule that names its runtime gets no other.
+    boolean maySimulate = scope.runtimes().isEmpty() && !rule.limits().needRealTime();
     List<RequiredFault> simulated =
         faults.stream()
             .filter(
@@ -237,7 +237,7 @@ final class GuaranteePlanner {
     List<RequiredFault> real = new ArrayList<>(faults);
     real.removeAll(simulated);
     boolean allOnce = real.isEmpty();
-    if (context.realClusters().add(cluster)) {
+    if (context.realClusters().add(cluster.topology())) {
       List<RequiredFault> basic =
           simulated.stream().filter(fault -> BASIC_FAULTS.contains(fault.toString())).toList();
       real.addAll(basic.isEmpty() && real.isEmpty() ? List.of(simulated.getFirst()) : basic);
@@ -281,7 +281,7 @@ final class GuaranteePlanner {
     Minimums least = rule.least();
     boolean counted =
         Stream.of("trials", "runs", "seeds").anyMatch(key -> scope.entry().count(key).isPresent());
-    return counted || !(scope.namesFaultClass() || rule.transitions())
+    return counted || !scope.namesFaultClass()
         ? least
         : new Minimums(
             Math.max(WIDE_TRIES, least.trials()), WIDE_TRIES, least.acknowledged(), 0, Set.of());

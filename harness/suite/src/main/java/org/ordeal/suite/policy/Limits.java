@@ -159,6 +159,11 @@ public record Limits(List<Limit> ordinary, List<Limit> speed, Map<String, Double
     return !speed.isEmpty();
   }
 
+  /** Returns whether a limit depends on the speed of code. Exposure depends on timers. */
+  boolean needRealTime() {
+    return !ordinary.isEmpty() || onSpeed();
+  }
+
   public boolean isEmpty() {
     return ordinary.isEmpty() && speed.isEmpty() && exposureMillis.isEmpty();
   }

@@ -1,5 +1,7 @@
 package org.ordeal.suite.policy;
 
+import org.ordeal.model.configuration.Topology;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +23,15 @@ import org.ordeal.suite.Testbed;
  * @param system null if nothing tells it, or its files are gone
  * @param baseline null unless it can be started
  * @param simulates tells whether the simulation can make a run
- * @param realClusters the clusters for which some rule has already planned real faults
- * @param tables those for which some rule has already planned the table of acknowledgements
+ * @param realClusters the topologies for which some rule has already planned real faults
+ * @param tables the clusters for which some rule has already planned the table of acknowledgements
  */
 public record PlanContext(
     @Nullable String system,
     @Nullable BuildName baseline,
     Predicate<RunSpec> simulates,
     LikeReader like,
-    Set<Servers> realClusters,
+    Set<Topology> realClusters,
     Set<Servers> tables) {
 
   /** A system, and the digest of its files. */

@@ -49,7 +49,7 @@ import org.ordeal.reports.summary.SummaryRun;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.ledger.StoredTry.Listed;
 import org.ordeal.suite.ledger.TryEntry;
@@ -376,7 +376,7 @@ final class BuildGate {
         TryLedger.open(
             candidate
                 ? request.places().store()
-                : request.places().store().resolve(StoreScan.BASELINE));
+                : request.places().store().resolve(ResultScan.BASELINE));
     TryId id =
         new TryId(
             wanted.kind(),

@@ -88,7 +88,7 @@ final class GatePreview {
         lines.add("  %s is %s".formatted(fault, String.join(", then ", steps)));
       }
     }
-    rule.caveats().forEach(caveat -> lines.add("  not tested: " + caveat));
+    rule.caveats().forEach(caveat -> lines.add("  caveat    " + caveat));
     return lines;
   }
 }

@@ -30,7 +30,7 @@ import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.policy.PlanContext;
 import org.ordeal.suite.policy.PlanContext.BuildName;
@@ -93,7 +93,7 @@ public final class ReleaseGate {
 
   /** Returns whether there is a result or a ledger at or below a path. */
   public static boolean hasResults(Path path) {
-    return Files.isDirectory(path) && !StoreScan.of(List.of(path)).isEmpty();
+    return Files.isDirectory(path) && !ResultScan.of(List.of(path)).isEmpty();
   }
 
   private Optional<Path> baselineDirectory() {
@@ -213,7 +213,7 @@ public final class ReleaseGate {
                     one ->
                         isBelow(one, Path.of(given))
                             && (!one.isOfBaseline()
-                                || Path.of(given).endsWith(StoreScan.BASELINE))))
+                                || Path.of(given).endsWith(ResultScan.BASELINE))))
             .filter(
                 one -> Digests.identifies(one.digest()) && !one.digest().equals(candidate.digest()))
             .toList();

@@ -166,7 +166,7 @@ public record RunScenario(
   public Duration expectedTime() {
     boolean features = spec.load().workload().equals(ApplicationWorkload.NAME);
     if (simulated()) {
-      return Duration.ofSeconds((features ? 10 : 5) + 2L * rounds());
+      return Duration.ofSeconds((features ? 2 : 1) * (5 + 3L * rounds()));
     }
     Duration load =
         rounds() == 0 ? spec.load().time() : Duration.ofSeconds((features ? 45L : 30L) * rounds());

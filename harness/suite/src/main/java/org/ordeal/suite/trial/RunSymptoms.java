@@ -1,5 +1,7 @@
 package org.ordeal.suite.trial;
 
+import org.ordeal.suite.trial.RunScenario.RunOrigin;
+
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
@@ -59,15 +61,19 @@ final class RunSymptoms {
   private final LossPlaces places;
   private final Map<Symptom, Occurrence> found = new LinkedHashMap<>();
 
-  /** The fault of a symptom that no single fault explains. */
+  /** The fault of a symptom that needs none. */
+  private final String faultless;
+
+  /** The fault of a symptom for which the judge blames none. A try of one fault answers for all. */
   private final String unexplained;
 
   RunSymptoms(RunScenario scenario, JudgedRun run, List<RunPart> parts) {
     this.run = run;
     this.parts = parts;
     places = new LossPlaces(run);
-    unexplained =
-        scenario.faults().isEmpty() ? RunScenario.wholeRun(scenario.spec()) : Symptom.NO_FAULT;
+    faultless = scenario.faults().isEmpty() ? RunScenario.wholeRun(scenario.spec()) : Symptom.NO_FAULT;
+    boolean oneFault = scenario.origin() == RunOrigin.ROUNDS && scenario.faults().size() == 1;
+    unexplained = oneFault ? scenario.faults().getFirst().toString() : faultless;
   }
 
   /**
@@ -171,9 +177,9 @@ final class RunSymptoms {
     // A broker that acknowledges before it syncs does so whichever fault is near.
     boolean always =
         kind == AnomalyKind.NOT_DURABLE && details.observed() != ObservedState.SYNC_FAILED;
-    FaultRecord fault = always ? null : incident.fault();
+    FaultRecord fault = incident.fault();
     return new Symptom(
-        faultAt(fault == null ? null : fault.startNanos()),
+        always ? faultless : faultAt(fault == null ? null : fault.startNanos()),
         kind.id(),
         detail,
         MISSING.contains(kind) ? places.of(incident) : LossPlace.NONE,

@@ -41,7 +41,7 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.suite.Lines;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
-import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.ledger.TryLedger;
 import org.ordeal.suite.release.ReleaseGate.Persistence;
 import org.ordeal.suite.trial.JudgedRun;
@@ -307,7 +307,7 @@ class LedgerTest {
 
     // A pipeline keeps only this folder.
     Path next = Files.createDirectory(scratch.resolve("next"));
-    Files.move(scratch.resolve(StoreScan.BASELINE), next.resolve(StoreScan.BASELINE));
+    Files.move(scratch.resolve(ResultScan.BASELINE), next.resolve(ResultScan.BASELINE));
 
     assertThat(complete(setup, next, LOSING).open()).isTrue();
     assertThat(seeds).hasSize(2);

@@ -24,7 +24,7 @@ import org.ordeal.reports.ConformanceReport;
  * @param results the real paths of all directories with a file of a result, complete or not
  * @param brokenLinks links that lead nowhere, and so may have led to a failed run
  */
-public record StoreScan(List<TryLedger> ledgers, List<Path> results, List<Path> brokenLinks) {
+public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path> brokenLinks) {
 
   /** The folder of a store with the tries of baselines, and a ledger of its own. */
   public static final String BASELINE = "gate-baseline";
@@ -45,8 +45,8 @@ public record StoreScan(List<TryLedger> ledgers, List<Path> results, List<Path> 
    *
    * @throws UsageException if one cannot be read
    */
-  public static StoreScan of(List<Path> directories) {
-    StoreScan scan = new StoreScan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  public static ResultScan of(List<Path> directories) {
+    ResultScan scan = new ResultScan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     Set<Path> visited = new HashSet<>();
     for (Path directory : directories) {
       try {
@@ -56,7 +56,7 @@ public record StoreScan(List<TryLedger> ledgers, List<Path> results, List<Path> 
             "Cannot read the runs of %s: %s.".formatted(directory, unreadable), unreadable);
       }
     }
-    return new StoreScan(
+    return new ResultScan(
         List.copyOf(scan.ledgers), List.copyOf(scan.results), List.copyOf(scan.brokenLinks));
   }
 
