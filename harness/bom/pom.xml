@@ -61,11 +61,6 @@
       </dependency>
       <dependency>
         <groupId>org.ordeal</groupId>
-        <artifactId>ordeal-findings</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-suite</artifactId>
         <version>${project.version}</version>
       </dependency>

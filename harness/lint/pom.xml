@@ -17,10 +17,6 @@
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-findings</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ordeal</groupId>
       <artifactId>ordeal-verdict</artifactId>
     </dependency>
     <dependency>

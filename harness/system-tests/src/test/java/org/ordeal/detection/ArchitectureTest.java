@@ -34,9 +34,8 @@ class ArchitectureTest {
           Map.entry("model", List.of("history")),
           Map.entry("workloads", List.of("checks")),
           Map.entry("verdict", List.of("checks", "model")),
-          Map.entry("findings", List.of("verdict")),
           Map.entry("gate", List.of("model")),
-          Map.entry("lint", List.of("findings")),
+          Map.entry("lint", List.of("verdict")),
           Map.entry("simulation", List.of()),
           Map.entry("cluster", List.of("model", "faults", "workloads", "simulation")),
           Map.entry("conformance", List.of("cluster", "reports")),
@@ -106,6 +105,19 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .haveNameMatching(
             "java\\.net\\.(http\\..*|.*Socket.*)|java\\.lang\\.ProcessBuilder|.*SocketChannel")
+        .check(HARNESS);
+  }
+
+  @Test
+  void shouldKeepKnownDefectsOutOfTheGatesDecision() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("org.ordeal.gate..", "org.ordeal.suite.trial..", "org.ordeal.suite.ledger..", "org.ordeal.suite.policy..", "org.ordeal.suite.release..")
+        .and()
+        .doNotHaveSimpleName("DefectLabels")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("org\\.ordeal\\.verdict\\.findings\\..*|.*DefectMatch")
         .check(HARNESS);
   }
 

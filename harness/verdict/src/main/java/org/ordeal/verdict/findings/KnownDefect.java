@@ -19,10 +19,9 @@ import org.ordeal.verdict.guarantee.FaultImpact;
 /**
  * A defect of Apache RocketMQ that was traced to its source. Immutable.
  *
- * @param id never changes: policies name it, and it is the anchor in {@code docs/findings.md}. A
+ * @param id never changes: results name it, and it is the anchor in {@code docs/findings.md}. A
  *     bug that others have published is {@code rocketmq-ISSUE}
  * @param title one clause, without a full stop
- * @param fact must be measured for each missing message before a gate accepts it as this defect
  */
 public record KnownDefect(
     String id,
@@ -31,7 +30,7 @@ public record KnownDefect(
     Releases releases,
     DefectScope configuration,
     Signatures signatures,
-    MessageFact fact,
+    
     Remedy remedy,
     Analysis analysis) {
 
@@ -49,23 +48,7 @@ public record KnownDefect(
     remedy = remedy == null ? new Remedy(upgrade, Map.of(), false, null) : remedy;
     signatures = signatures == null ? new Signatures(List.of(), List.of(), Set.of()) : signatures;
     analysis = analysis == null ? Analysis.NONE : analysis;
-    fact = fact == null ? MessageFact.NONE : fact;
-  }
-
-  /** A fact that a run can measure for a single missing message. */
-  public enum MessageFact {
-    NONE("this defect is the cause"),
-    ON_NO_DISK("no disk had the message"),
-    ON_NO_MAJORITY("no majority of the disks had the message"),
-    ON_SOME_DISKS("one disk had the message, and another did not"),
-    IN_LOG("the log still holds the message"),
-    MASTER_CUT_OFF("the master was deposed, or cut off from all replicas until its timeout");
-
-    public final String clause;
-
-    MessageFact(String clause) {
-      this.clause = clause;
-    }
+    
   }
 
   /**
@@ -170,6 +153,7 @@ public record KnownDefect(
    *
    * @param seen how often it was seen, and how much it took
    * @param run repeats it; null where no single run does
+   * @param simulated whether {@code run} shows it in the simulation too, which a test then demands
    * @param command repeats it where no single run does, as by an exploration; else null
    * @param repair a change of Apache's source, and the result of trying it; null if we have none
    * @param diagram lines of a Mermaid sequence diagram
@@ -179,13 +163,13 @@ public record KnownDefect(
       @Nullable String effect,
       @Nullable String cause,
       @Nullable String seen,
-      @Nullable RunSpec run,
+      @Nullable RunSpec run, boolean simulated,
       @Nullable String command,
       @Nullable String repair,
       @Nullable String diagram,
       @Nullable Map<String, String> chinese) {
     private static final Analysis NONE =
-        new Analysis(null, null, null, null, null, null, null, null);
+        new Analysis(null, null, null, null, false, null, null, null, null);
   }
 
   /** Returns the releases that have the defect in a topology. */

@@ -1,5 +1,7 @@
 package org.ordeal.verdict.findings;
 
+import org.ordeal.history.Results.DefectMatch;
+
 import static java.util.stream.Collectors.summarizingLong;
 
 import java.util.ArrayList;
@@ -78,45 +80,35 @@ public record Recognizer(
   /** Returns the same results, in which each failure is known, resembles a defect, or is new. */
   public Results label(Results results) {
     List<Failure> all = results.failures().stream().map(one -> label(one, results)).toList();
-    return results.withFailures(all.stream().flatMap(one -> charge(one, all)).toList());
+    return results.withFailures(all.stream().map(one -> labelDamage(one, all)).toList());
   }
 
-  /**
-   * Returns a failure, or nothing for damage to stores that is only what the clients have seen as
-   * known defects. A defect explains the store of a node that it keeps down. In any other store,
-   * each occurrence explains one queue or file. If these queues have more damaged messages than the
-   * clients have seen, the failure stays as that defect, so that policies and baselines bound it.
+  /** Returns a failure. Damage to stores that is only what the clients have seen as known defects gets
+   * their label. A defect explains the store of a node that it keeps down. In any other store, each
+   * occurrence explains one queue or file.
    */
-  private Stream<Failure> charge(Failure failure, List<Failure> all) {
-    var damages =
-        failure.evidence().incidents().stream().map(one -> one.anomaly().details()).toList();
-    Failure charged = damages.isEmpty() ? failure : null;
+  private Failure labelDamage(Failure failure, List<Failure> all) {
+    var damages = failure.evidence().incidents().stream().map(one -> one.anomaly().details()).toList();
+    DefectMatch cause = null;
     for (AnomalyDetails damage : damages) {
-      List<Failure> seen = all.stream().filter(one -> leaves(one, damage, failure)).toList();
-      if (seen.stream().noneMatch(one -> one.unrecovered().contains(damage.node()))) {
-        long occurrences = seen.stream().mapToLong(Failure::count).sum();
-        var alike =
-            damages.stream()
-                .filter(one -> one.damage() == damage.damage())
-                .filter(one -> Objects.equals(one.node(), damage.node()))
-                .collect(summarizingLong(AnomalyDetails::occurrences));
-        if (occurrences < alike.getCount()) {
-          return Stream.of(failure);
-        } else if (occurrences < alike.getSum()) {
-          charged = failure.known() == null ? failure.as(seen.getFirst().known()) : failure;
-        }
+      List<Failure> seen = all.stream().filter(one -> leaves(one, damage)).toList();
+      boolean down = seen.stream().anyMatch(one -> one.unrecovered().contains(damage.node()));
+      long alike = damages.stream().filter(one -> one.damage() == damage.damage()).filter(one -> Objects.equals(one.node(), damage.node())).count();
+      if (!down && seen.stream().mapToLong(Failure::count).sum() < alike) {
+        return failure;
       }
+      cause = seen.getFirst().known();
     }
-    return Stream.ofNullable(charged);
+    return cause == null || failure.known() != null ? failure : failure.as(cause);
   }
 
   /** A defect with signatures for damage leaves only the damage that a signature has recognised. */
-  private boolean leaves(Failure seen, AnomalyDetails damage, Failure of) {
+  private boolean leaves(Failure seen, AnomalyDetails damage) {
     return damage.damage() != null
         && !seen.anomalies().containsKey(AnomalyKind.DAMAGED_STORE)
         && possible.stream()
             .filter(one -> one.known().equals(seen.known()))
-            .filter(one -> of.known() != null || signatures(one).noneMatch(RunFailure::isOfStores))
+            .filter(one ->  signatures(one).noneMatch(RunFailure::isOfStores))
             .anyMatch(one -> one.signatures().stores().contains(damage.damage()));
   }
 

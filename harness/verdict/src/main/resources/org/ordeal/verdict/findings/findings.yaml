@@ -23,7 +23,6 @@
         fault: {effects: [cuts-network], hits: FAIL_OVER, afterSeconds: 10}
         message: NEWEST
       - anomalies: [lost] # the slaves hear of the new master first
-        most: 20
         trace: '^(?<time>.{23}) ERROR \S+ - Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
         traceSeconds: -1
         fault: {effects: [deposes-leader], hits: FAIL_OVER, sinceSeconds: 0}
@@ -32,7 +31,6 @@
         most: 5
         trace: 'Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
         fault: {effects: [cuts-network, silences, deposes-leader], hits: FAIL_OVER, sinceSeconds: 10}
-  fact: MASTER_CUT_OFF
   remedy:
     text: No setting is known to prevent it. minInSyncReplicas=2 limits the loss to the sends in flight.
     properties: {minInSyncReplicas: "2"}
@@ -104,7 +102,6 @@
         file: dledger-\w+/(data|index)/\d+
       - anomalies: [not-durable]
         lacks: []
-  fact: ON_NO_MAJORITY
   remedy:
     text: No remedy is known. Give each broker its own power supply.
   analysis:
@@ -240,7 +237,6 @@
       - anomalies: [lost]
         fault: {effects: [drops-unsynced], hits: GROUP, newLeader: true, sinceSeconds: 10}
         message: NEWEST
-  fact: ON_SOME_DISKS
   remedy:
     text: No remedy is known. Give each broker its own power supply.
   analysis:
@@ -293,7 +289,6 @@
       - anomalies: [damaged-store]
         match: [{store: broken-log}]
         fault: {effects: [fails-syncs], hits: BROKER, lasts: true, onNode: true}
-  fact: ON_NO_DISK
   remedy:
     text: From 5.4.0, set enableRunningFlagsInFlush=true and writeWithoutMmap=true. The broker then refuses writes after the error.
     properties: {enableRunningFlagsInFlush: "true", writeWithoutMmap: "true"}
@@ -347,15 +342,12 @@
     runs:
       - anomalies: [never-delivered]
         match: [{stage: retry}, {stage: first-delivery}]
-        most: 200
         trace: '^(?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d{3})?) ERROR .*?revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
         fault: {effects: &refusing [ends-process, silences, cuts-network, deposes-leader, stops-writes, fills-disk, stalls-syncs, fails-syncs], hits: BROKER}
       - anomalies: [never-delivered] # Runs of earlier versions have kept the line without its time.
         match: [{stage: retry}, {stage: first-delivery}]
-        most: 200
         trace: '^revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
         fault: {effects: *refusing, hits: BROKER, sinceSeconds: 25} # two retries
-  fact: IN_LOG
   remedy:
     text: No remedy is proven. With minInSyncReplicas=2, never stop both slaves at once.
     trial: popConsumerKVServiceEnable=true, with popConsumerKVServiceInit=true, avoided the defect in one run. The master refused a retry 31 times and scheduled it again each time, and the run passed. That service keeps its state in a local RocksDB. Our one run with a fail-over lost no retry, but was `unknown` because the machine was too busy.
@@ -398,7 +390,6 @@
         match: [{consumer: pop}, {consumer: push-pop}]
         trace: at \S+PopConsumerRocksdbStore\.writeRecords
         fault: {effects: [ends-process], hits: LEADER}
-  fact: IN_LOG
   remedy:
     text: Set enablePopBufferMerge=true, so that a pop first records its messages in memory. With popCkStayBufferTime=0, these records move to RocksDB within a second.
     properties: {enablePopBufferMerge: "true", popCkStayBufferTime: "0"}
@@ -457,7 +448,6 @@
         match: [{observed: only-in-log}]
         trace: 'Message processing failed after 3 retries.*?ordeal:(?<message>[^:]+):'
         fault: {effects: [stops-writes, fills-disk, ends-process], hits: LEADER, sinceSeconds: 15}
-  fact: IN_LOG
   remedy:
     text: No remedy is known. Keep the default timer store.
   analysis:
@@ -504,7 +494,6 @@
         message: TIMER
         match: [{observed: only-in-log}]
         trace: 'Message processing failed after 3 retries.*?ordeal:(?<message>[^:]+):'
-  fact: IN_LOG
   remedy:
     text: Set timerEnableRetryUntilSuccess=true.
     properties: {timerEnableRetryUntilSuccess: "true"}
@@ -549,18 +538,15 @@
       - anomalies: [never-delivered]
         message: TIMER
         match: [{observed: only-in-log}, {stage: retry}]
-        most: 50
         trace: &timer-backlog '^(?<time>\S+ \S+) INFO TimerFlushService - \[SYNC_MASTER]Timer progress-check.* enqPutQueue:\d{3,}'
         traceSeconds: -13
         fault: {effects: [ends-process], hits: LEADER, withinSeconds: 25}
       - anomalies: [never-delivered]
         message: TIMER
         match: [{observed: only-in-log}, {stage: retry}]
-        most: 50
         trace: *timer-backlog
         traceSeconds: 13
         fault: {effects: [ends-process], hits: LEADER, withinSeconds: 13}
-  fact: IN_LOG
   remedy:
     text: Set timerPutMessageThreadNum=11, so that the master writes a whole batch of overdue timers at once. That only shortens the backlog. Before a planned restart, wait until the master's store.log shows enqPutQueue:0.
     properties: {timerPutMessageThreadNum: "11"}
@@ -674,7 +660,6 @@
         message: SHORT_TIMER
         match: [{observed: only-in-log}]
         fault: {effects: [shifts-clock], hits: LEADER, sinceSeconds: 0, withinSeconds: 3} # the size of clock-step
-  fact: IN_LOG
   remedy:
     text: No remedy is known. Keep the default timer store.
   analysis:
@@ -743,7 +728,6 @@
   signatures:
     runs:
       - anomalies: [recalled-visible]
-        most: 10
         fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 1}
       - anomalies: [recalled-visible] # The overdue recall takes the same way, and is logged.
         trace: 'Trying do put delete timer msg.*?UNIQ_KEY=(?<message>[^,}]+)'
@@ -784,7 +768,6 @@
         message: TIMER
         match: [{observed: only-in-log}]
         trace: getMessageByCommitOffset param error
-  fact: IN_LOG
   remedy:
     text: No remedy is known. Keep the bodies of timers 64 KiB below maxMessageSize.
   analysis:
@@ -822,7 +805,6 @@
         message: LARGEST_TIMER
         match: [{observed: only-in-log}]
         trace: 'Timer\w+ - getMessage error.*newLimit > capacity'
-  fact: IN_LOG
   remedy:
     text: Upgrade to 5.5.1.
     trial: After an upgrade, the same cluster delivered such timers.
@@ -876,7 +858,6 @@
       - anomalies: [does-not-start] # the loop filled the heap before the store was checked
         match: {log: OutOfMemoryError}
         file: timerlog/\d+
-  fact: IN_LOG
   remedy:
     text: From 5.4.0, set timerWheelSnapshotFlush=true beforehand.
     properties: {timerWheelSnapshotFlush: "true"}
@@ -927,10 +908,8 @@
       - anomalies: [never-delivered]
         check: deliveries
         match: [{stage: retry, consumer: push}]
-        most: 10
         fault: {effects: [ends-process, cuts-network, deposes-leader], hits: FAIL_OVER, withinSeconds: 1}
         trace: 'AutoSwitchHAClient - truncate dirty files to \d+'
-  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
@@ -972,7 +951,6 @@
         match: [{stage: retry, consumer: push}]
         most: 48 # three groups can send a batch of 16 back at once
         fault: {effects: [ends-process], fact: ended, hits: LEADER, withinSeconds: 1}
-  fact: IN_LOG
   remedy:
     text: No remedy is known. Without the pool, a retry survives a kill.
   analysis:
@@ -1009,7 +987,6 @@
       - anomalies: [committed-missing]
         match: [{observed: only-in-log}]
         trace: EndTransactionThread_\d+ - selectMappedBuffer request pos invalid
-  fact: IN_LOG
   remedy:
     text: Set commitIntervalCommitLog=1 and commitCommitLogLeastPages=0. An answer can still come too early, but it is unlikely to do so at every check.
     properties: {commitIntervalCommitLog: "1", commitCommitLogLeastPages: "0"}
@@ -1061,11 +1038,9 @@
       - anomalies: [never-delivered]
         check: deliveries
         match: [{stage: retry, consumer: push}]
-        most: 10
         # After a reset of offsets, the two numbers are equal.
         trace: '^(?<time>.{19})\S* WARN \S+ - PULL_OFFSET_MOVED:correction offset.*? groupId=(?<group>[^,]+), requestOffset=(\d+), newOffset=(?!\3,)'
         traceSeconds: -10 # A client repeats a message after 5 s if it could not send it back.
-  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
@@ -1123,7 +1098,6 @@
         beside: vanished
         trace: the topic ordeal0 not exist, consumer
         fault: {effects: [fails-syncs], hits: LEADER, lasts: true}
-  fact: IN_LOG
   remedy:
     text: No remedy is known. Keep a copy of store/config.
   analysis:
@@ -1176,7 +1150,6 @@
         most: 2 # the skipped retry, and the one that gets a used offset
         trace: 'main - \[BUG]logic queue order maybe wrong.* Topic: %RETRY%(?<group>\S+) QID: \d+ Diff: 20$'
         fault: {effects: [stops-cleanly], hits: BROKER, sinceSeconds: 15, lasts: true} # a retry waits up to 10 s
-  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
@@ -1220,7 +1193,6 @@
         match: [{store: hidden-message}, {store: moved-message}, {store: reused-offset}]
         trace: main - \[BUG]logic queue order maybe wrong
         fault: {effects: [drops-unsynced], hits: BROKER, lasts: true, afterKillSeconds: 35}
-  fact: IN_LOG
   remedy:
     text: No remedy is known. By the source, running sync before the start avoids it.
   analysis:
@@ -1809,7 +1781,6 @@
         most: 2
         trace: *elected-at-start
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0}
-  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
@@ -1854,11 +1825,9 @@
         fault: {effects: [ends-process], hits: LEADER, lasts: true}
       - anomalies: [skipped-by-tag, not-found] # a stale entry has another tag, and ends a search by time
         beside: divergence
-        most: 20
         fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 0, lasts: true, onNode: true}
       - anomalies: [poll-skip] # dispatching resumes behind the dropped tail, inside a new record
         beside: divergence
-        most: 20
         trace: '\[BUG]dispatch message to consume queue error'
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0, lasts: true}
       - anomalies: [divergence, unexpected] # a stale entry has another size, and cuts off a record's end
@@ -1950,7 +1919,6 @@
       - anomalies: [damaged-store]
         match: [{store: hidden-message}, {store: moved-message}, {store: reused-offset}]
         trace: dledger maxPhyOffsetOfConsumeQueue
-  fact: IN_LOG
   remedy:
     text: Set recheckReputOffsetFromCq=true.
     properties: {recheckReputOffsetFromCq: "true"}
@@ -2042,7 +2010,6 @@
     runs:
       - anomalies: [divergence, inconsistent-offset, unexpected]
         match: [{misplaced: true}, {anomaly: divergence, observed: absent}]
-        most: 500
         trace: Build consume queue repeatedly
         fault: {effects: [ends-process], hits: FAIL_OVER, lasts: true}
       - anomalies: [damaged-store] # a truncation leaves the entries of earlier messages alone
@@ -2355,7 +2322,6 @@
     runs:
       - anomalies: [unexpected]
         match: [{damaged: 'UNIQ_KEY|KEYS|TAGS|flag|ordeal_\w+'}]
-        most: 10
         fault: {effects: [drops-unsynced], hits: BROKER, sinceSeconds: 30}
       - anomalies: [damaged-store]
         match: [{store: torn-message}]
@@ -2620,7 +2586,6 @@
         check: ordered-delivery
         trace: create new topic .*%RETRY%ordeal-fifo_
         fault: {effects: [ends-process], hits: GROUP, lasts: true}
-  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
