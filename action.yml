@@ -11,7 +11,7 @@ inputs:
     description: An earlier release, or a directory with its results.
     default: ""
   only:
-    description: A part of the policy, such as stage-1 or acks-*. '*' adds the nightly rules.
+    description: A part of the policy, such as stage-1 or features-*. '*' adds the nightly rules.
     default: ""
   shard:
     description: Such as 2/4. A shard makes its share of the results, and decides nothing.

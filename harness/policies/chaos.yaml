@@ -32,6 +32,9 @@ guarantees:
   - {name: latency-sync, flush: sync, warm-up: 40s, rate: 100, clients: 1, runtime: process}
   - {name: latency-async, flush: async, warm-up: 40s, rate: 100, clients: 1, runtime: process}
 
+  # About a minute of simulated trials: each role meets each single failure.
+  - {name: simulated, flush: sync, runtime: simulation, rate: 50, faults: [any-single-failure], trials: 1}
+
   # What does an acknowledgement wait for: a disk, a majority, or nothing?
   - {name: acks-sync, flush: sync, workload: acknowledgements}
   - {name: acks-async, flush: async, workload: acknowledgements}

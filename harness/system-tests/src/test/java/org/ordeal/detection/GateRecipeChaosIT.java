@@ -50,17 +50,17 @@ class GateRecipeChaosIT {
         policy,
         Files.readString(policy).replace("defaults: {", "defaults: {runtime: " + runtime + ", "));
 
-    assertThat(step(2, system, 1, only)).contains("Missing results");
-    assertThat(step(3, system, 0, only)).contains("1 to go", "Not tested: ", "The gate is open");
-    assertThat(step(3, system, 0, only)).doesNotContain("1 to go");
+    assertThat(step(2, system, 0, only)).contains("Expect about");
+    assertThat(step(3, system, 0, only)).contains(" to go", "Not tested: ", "The gate is open");
+    assertThat(step(3, system, 0, only)).doesNotContain(" to go");
     assertThat(scratch.resolve("store").resolve(TryLedger.FILE)).content().contains(system);
   }
 
   @ParameterizedTest
   @CsvSource({
     "reference, 0, The gate is open",
-    "rocketmq, 0, The gate is open",
-    "mutant:ack-before-fsync, 1, A guarantee was violated"
+    "rocketmq, 1, this build has a failure",
+    "mutant:ack-before-fsync, 1, this build has a failure"
   })
   @EnabledIfSystemProperty(
       named = "ordeal.scenarios",

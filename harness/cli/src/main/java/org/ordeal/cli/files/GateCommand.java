@@ -109,7 +109,7 @@ public final class GateCommand extends Subcommand {
       paramLabel = "RULE",
       split = ",",
       description =
-          "Only these rules: names, such as 'acks-*', stage-N or nightly. Default: all but the nightly rules; '*' is all.")
+          "Only these rules: names, such as 'features-*', stage-N or nightly. Default: all but the nightly rules; '*' is all.")
   List<String> only = List.of();
 
   @Option(

@@ -1,0 +1,115 @@
+package org.ordeal.suite.release;
+
+import org.ordeal.suite.Lines;
+
+/** The tries that a policy asks for. */
+class PlanningTest {
+  private static final String APACHE = "rocketmq:5.5.1";
+  private static final String SURVIVES = "topology: controller, flush: sync, faults: [any-single-failure, 'power-loss:all']";
+
+  @TempDir private Path store;
+
+  private List<RunSpec> runs(GateSetup setup) {
+    return setup.testing(APACHE).decide(store).json().lacking().stream()
+        .flatMap(one -> Stream.ofNullable(one.run()))
+        .toList();
+  }
+
+  private static GateSetup simulating(GateSetup setup) {
+    setup.simulates = _ -> true;
+    return setup;
+  }
+
+  @Test
+  void shouldGiveARuleNoSettingThatItDoesNotName() {
+    GateSetup plain = GateSetup.rule("topology: controller, flush: SYNC_FLUSH, faults: [kill]");
+
+    assertThat(runs(plain)).singleElement().satisfies(run -> assertThat(run.cluster().properties()).isEmpty());
+    assertThat(plain.decide(store).summary(_ -> "").sections().toString()).contains("allAckInSyncStateSet=false (default)");
+    assertThat(runs(GateSetup.rule("topology: controller, hardened: true")).getFirst().cluster().properties()).containsEntry("allAckInSyncStateSet", "true");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"flush: sync | true", "flush: async | false", "rate: 9 | false", "flush: sync, allow-untested: synced | false"})
+  void shouldDemandATestOfSyncFlushWhereARuleStatesIt(String keys, boolean demanded) {
+    assertThat(runs(GateSetup.rule(keys + ", faults: [kill]")).getFirst().mustTest().contains(GuaranteeKind.SYNCED)).isEqualTo(demanded);
+  }
+
+  @Test
+  void shouldHaveARowForEachRoleThatASingleFailureCanHit() {
+    assertThat(GateSetup.rule("name: ours, " + SURVIVES).testing(APACHE).decide(store).rows())
+        .extracting(SummaryRow::name)
+        .contains("ours: partition", "ours: kill:follower", "ours: kill:controller-leader", "ours: kill:nameserver", "ours: power-loss:all", "ours: acknowledgements");
+  }
+
+  @Test
+  void shouldSimulateEachFaultAndKeepOneRealClusterWithTheBasicOnes() {
+    List<String> tries =
+        simulating(GateSetup.rule(SURVIVES)).testing(APACHE).decide(store).json().lacking().stream().map(LackingTry::description).toList();
+
+    assertThat(tries).filteredOn(one -> one.contains("simulated")).hasSize(30);
+    assertThat(tries)
+        .filteredOn(one -> one.contains("real cluster"))
+        .satisfiesExactly(
+            faults -> assertThat(faults).endsWith("under partition, kill, power-loss, power-loss:all"),
+            holds -> assertThat(holds).endsWith("table of acknowledgements"));
+  }
+
+  @Test
+  void shouldMakeAllTrialsRealForABuildThatCannotBeSimulated() {
+    assertThat(runs(GateSetup.rule(SURVIVES))).hasSize(2).noneMatch(run -> run.cluster().simulated());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"unavailability: 15s, false", "runtime: process, false", "exposure: 15s, true"})
+  void shouldSimulateNoRuleOnRealTime(String key, boolean simulated) {
+    GateSetup setup = simulating(GateSetup.rule("faults: [kill], runs: 2, " + key));
+
+    assertThat(runs(setup).stream().anyMatch(run -> run.cluster().simulated())).isEqualTo(simulated);
+  }
+
+  @Test
+  void shouldDrawOtherSeedsForAnotherBuild() {
+    GateSetup other = GateSetup.rule("faults: [kill]");
+    other.digests = _ -> "bb22";
+
+    assertThat(runs(other).getFirst().seed()).isNotEqualTo(runs(GateSetup.rule("faults: [kill]")).getFirst().seed());
+  }
+
+  @Test
+  void shouldPreviewClusterSettingsFaultsAndMinutes() {
+    List<String> lines = GateSetup.rule("topology: controller, faults: [kill]").testing(APACHE).gate(store).preview(new Lines().testbed());
+
+    assertThat(String.join("\n", lines)).contains("controller, 3 brokers", "minInSyncReplicas=1", "kill is partition:leader, then kill:leader", "Expect about");
+    assertThat(store).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"reference,", "rocketmq:5.5.1,", "rocketmq:4.9.4,", "rocketmq:5.5.1, CONTROLLER", "rocketmq:5.5.1, SYNC_MASTER", "rocketmq:5.5.1, ASYNC_MASTER"})
+  void shouldWriteAShortFirstPolicyThatCanBePlanned(String system, @Nullable Topology topology) {
+    String policy = FirstPolicy.of(system, topology);
+
+    assertThat(policy.lines()).hasSizeLessThanOrEqualTo(25);
+    assertThat(policy).doesNotContain("accept");
+    assertThat(simulating(GateSetup.of(policy)).testing(system).decide(store).rows()).isNotEmpty().allMatch(row -> row.status() == RowStatus.NOT_RUN);
+  }
+
+  @Test
+  void shouldReadAPolicyAsPeopleSaveIt() throws IOException {
+    String text =
+        """
+        # 发布门禁策略
+        defaults: &all {flush: SYNC_FLUSH, topology: DLedger}
+        guarantees:
+          - {<<: *all, faults: [kill], unavailability: 1m}
+        controls:
+        #  - {flush: async}
+        """;
+    Path file = Files.write(store.resolve("policy.yaml"), text.getBytes("GBK"));
+
+    assertThat(runs(new GateSetup(Policy.read(file)))).isEqualTo(runs(GateSetup.rule("flush: sync, topology: dledger, faults: [kill], unavailability: 60s")));
+
+    Files.write(file, (text + "name: 门禁").getBytes("GBK"));
+    assertThatThrownBy(() -> Policy.read(file)).hasMessageContaining(":7: This is not UTF-8");
+  }
+}
