@@ -14,7 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.gate.FakeGate.FakeBuild;
 import org.ordeal.gate.TrialKind.Repetition;
 
-/** Measures false closings and power on made-up rates. docs/how-to/gate-rules.md quotes the output. */
+/**
+ * Measures false closings and power on made-up rates. docs/how-to/gate-rules.md quotes the output.
+ */
 class BuildComparisonTest {
 
   private static final int GATES = Integer.getInteger("ordeal.gates", 100);

@@ -431,18 +431,6 @@ public record Results(
       return kind().map(anomalies::get).orElse(0L);
     }
 
-    /**
-     * Returns whether there is evidence that a failure of another run has the same cause: both are
-     * one known defect, or each occurrence here has the pattern of an occurrence there.
-     */
-    public boolean hasSameCauseAs(Failure baseline) {
-      if (known != null || baseline.known != null) {
-        return known != null && baseline.known != null && known.id.equals(baseline.known.id);
-      }
-      return !evidence.patterns.isEmpty()
-          && baseline.evidence.patterns.containsAll(evidence.patterns);
-    }
-
     /** Says whether it is known or allowed and what to do, or that it is new. */
     public String recognition() {
       if (isOfProgram()) {

@@ -112,7 +112,12 @@ class ArchitectureTest {
   void shouldKeepKnownDefectsOutOfTheGatesDecision() {
     noClasses()
         .that()
-        .resideInAnyPackage("org.ordeal.gate..", "org.ordeal.suite.trial..", "org.ordeal.suite.ledger..", "org.ordeal.suite.policy..", "org.ordeal.suite.release..")
+        .resideInAnyPackage(
+            "org.ordeal.gate..",
+            "org.ordeal.suite.trial..",
+            "org.ordeal.suite.ledger..",
+            "org.ordeal.suite.policy..",
+            "org.ordeal.suite.release..")
         .and()
         .doNotHaveSimpleName("DefectLabels")
         .should()

@@ -134,7 +134,7 @@ class HoldVerdictTest {
             .failures()
             .getFirst();
 
-    assertThat(batch.hasSameCauseAs(batch)).isTrue();
-    assertThat(half.hasSameCauseAs(batch)).isFalse();
+    assertThat(half.evidence().incidents().getFirst().anomaly().details().request())
+        .isNotEqualTo(batch.evidence().incidents().getFirst().anomaly().details().request());
   }
 }

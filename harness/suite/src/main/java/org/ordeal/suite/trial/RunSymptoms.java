@@ -1,7 +1,5 @@
 package org.ordeal.suite.trial;
 
-import org.ordeal.suite.trial.RunScenario.RunOrigin;
-
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
@@ -35,6 +33,7 @@ import org.ordeal.history.holds.AckTable.AckCell;
 import org.ordeal.history.holds.AckTable.Waits;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.text.Labeled;
+import org.ordeal.suite.trial.RunScenario.RunOrigin;
 
 /**
  * Turns the results of a run into symptoms. It reads the incidents and not their labels, so the
@@ -71,7 +70,8 @@ final class RunSymptoms {
     this.run = run;
     this.parts = parts;
     places = new LossPlaces(run);
-    faultless = scenario.faults().isEmpty() ? RunScenario.wholeRun(scenario.spec()) : Symptom.NO_FAULT;
+    faultless =
+        scenario.faults().isEmpty() ? RunScenario.wholeRun(scenario.spec()) : Symptom.NO_FAULT;
     boolean oneFault = scenario.origin() == RunOrigin.ROUNDS && scenario.faults().size() == 1;
     unexplained = oneFault ? scenario.faults().getFirst().toString() : faultless;
   }

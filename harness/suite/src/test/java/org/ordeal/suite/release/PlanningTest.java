@@ -1,11 +1,34 @@
 package org.ordeal.suite.release;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.GuaranteeKind;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.reports.summary.SummaryRow;
+import org.ordeal.reports.summary.SummaryRow.RowStatus;
 import org.ordeal.suite.Lines;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.policy.FirstPolicy;
+import org.ordeal.suite.policy.Policy;
+import org.ordeal.suite.release.GateReport.LackingTry;
 
 /** The tries that a policy asks for. */
 class PlanningTest {
   private static final String APACHE = "rocketmq:5.5.1";
-  private static final String SURVIVES = "topology: controller, flush: sync, faults: [any-single-failure, 'power-loss:all']";
+  private static final String SURVIVES =
+      "topology: controller, flush: sync, faults: [any-single-failure, 'power-loss:all']";
 
   @TempDir private Path store;
 
@@ -16,7 +39,7 @@ class PlanningTest {
   }
 
   private static GateSetup simulating(GateSetup setup) {
-    setup.simulates = _ -> true;
+    setup.simulates = Testbed::canSimulate;
     return setup;
   }
 
@@ -24,40 +47,71 @@ class PlanningTest {
   void shouldGiveARuleNoSettingThatItDoesNotName() {
     GateSetup plain = GateSetup.rule("topology: controller, flush: SYNC_FLUSH, faults: [kill]");
 
-    assertThat(runs(plain)).singleElement().satisfies(run -> assertThat(run.cluster().properties()).isEmpty());
-    assertThat(plain.decide(store).summary(_ -> "").sections().toString()).contains("allAckInSyncStateSet=false (default)");
-    assertThat(runs(GateSetup.rule("topology: controller, hardened: true")).getFirst().cluster().properties()).containsEntry("allAckInSyncStateSet", "true");
+    assertThat(runs(plain))
+        .singleElement()
+        .satisfies(run -> assertThat(run.cluster().properties()).isEmpty());
+    assertThat(plain.decide(store).summary(_ -> "").sections().toString())
+        .contains("allAckInSyncStateSet=false (default)");
+    assertThat(
+            runs(GateSetup.rule("topology: controller, hardened: true"))
+                .getFirst()
+                .cluster()
+                .properties())
+        .containsEntry("allAckInSyncStateSet", "true");
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {"flush: sync | true", "flush: async | false", "rate: 9 | false", "flush: sync, allow-untested: synced | false"})
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "flush: sync | true",
+        "flush: async | false",
+        "rate: 9 | false",
+        "flush: sync, allow-untested: synced | false"
+      })
   void shouldDemandATestOfSyncFlushWhereARuleStatesIt(String keys, boolean demanded) {
-    assertThat(runs(GateSetup.rule(keys + ", faults: [kill]")).getFirst().mustTest().contains(GuaranteeKind.SYNCED)).isEqualTo(demanded);
+    assertThat(
+            runs(GateSetup.rule(keys + ", faults: [kill]"))
+                .getFirst()
+                .mustTest()
+                .contains(GuaranteeKind.SYNCED))
+        .isEqualTo(demanded);
   }
 
   @Test
   void shouldHaveARowForEachRoleThatASingleFailureCanHit() {
     assertThat(GateSetup.rule("name: ours, " + SURVIVES).testing(APACHE).decide(store).rows())
         .extracting(SummaryRow::name)
-        .contains("ours: partition", "ours: kill:follower", "ours: kill:controller-leader", "ours: kill:nameserver", "ours: power-loss:all", "ours: acknowledgements");
+        .contains(
+            "ours: partition",
+            "ours: kill:follower",
+            "ours: kill:controller-leader",
+            "ours: kill:nameserver",
+            "ours: power-loss:all",
+            "ours: acknowledgements");
   }
 
   @Test
   void shouldSimulateEachFaultAndKeepOneRealClusterWithTheBasicOnes() {
     List<String> tries =
-        simulating(GateSetup.rule(SURVIVES)).testing(APACHE).decide(store).json().lacking().stream().map(LackingTry::description).toList();
+        simulating(GateSetup.rule(SURVIVES)).testing(APACHE).decide(store).json().lacking().stream()
+            .map(LackingTry::description)
+            .toList();
 
     assertThat(tries).filteredOn(one -> one.contains("simulated")).hasSize(30);
     assertThat(tries)
         .filteredOn(one -> one.contains("real cluster"))
         .satisfiesExactly(
-            faults -> assertThat(faults).endsWith("under partition, kill, power-loss, power-loss:all"),
+            faults ->
+                assertThat(faults).endsWith("under partition, kill, power-loss, power-loss:all"),
             holds -> assertThat(holds).endsWith("table of acknowledgements"));
   }
 
   @Test
   void shouldMakeAllTrialsRealForABuildThatCannotBeSimulated() {
-    assertThat(runs(GateSetup.rule(SURVIVES))).hasSize(2).noneMatch(run -> run.cluster().simulated());
+    assertThat(runs(GateSetup.rule(SURVIVES)))
+        .hasSize(2)
+        .noneMatch(run -> run.cluster().simulated());
   }
 
   @ParameterizedTest
@@ -65,7 +119,8 @@ class PlanningTest {
   void shouldSimulateNoRuleOnRealTime(String key, boolean simulated) {
     GateSetup setup = simulating(GateSetup.rule("faults: [kill], runs: 2, " + key));
 
-    assertThat(runs(setup).stream().anyMatch(run -> run.cluster().simulated())).isEqualTo(simulated);
+    assertThat(runs(setup).stream().anyMatch(run -> run.cluster().simulated()))
+        .isEqualTo(simulated);
   }
 
   @Test
@@ -73,25 +128,44 @@ class PlanningTest {
     GateSetup other = GateSetup.rule("faults: [kill]");
     other.digests = _ -> "bb22";
 
-    assertThat(runs(other).getFirst().seed()).isNotEqualTo(runs(GateSetup.rule("faults: [kill]")).getFirst().seed());
+    assertThat(runs(other).getFirst().seed())
+        .isNotEqualTo(runs(GateSetup.rule("faults: [kill]")).getFirst().seed());
   }
 
   @Test
   void shouldPreviewClusterSettingsFaultsAndMinutes() {
-    List<String> lines = GateSetup.rule("topology: controller, faults: [kill]").testing(APACHE).gate(store).preview(new Lines().testbed());
+    List<String> lines =
+        GateSetup.rule("topology: controller, faults: [kill]")
+            .testing(APACHE)
+            .gate(store)
+            .preview(new Lines().testbed());
 
-    assertThat(String.join("\n", lines)).contains("controller, 3 brokers", "minInSyncReplicas=1", "kill is partition:leader, then kill:leader", "Expect about");
+    assertThat(String.join("\n", lines))
+        .contains(
+            "controller, 3 brokers",
+            "minInSyncReplicas=1",
+            "kill is partition:leader, then kill:leader",
+            "Expect about");
     assertThat(store).isEmptyDirectory();
   }
 
   @ParameterizedTest
-  @CsvSource({"reference,", "rocketmq:5.5.1,", "rocketmq:4.9.4,", "rocketmq:5.5.1, CONTROLLER", "rocketmq:5.5.1, SYNC_MASTER", "rocketmq:5.5.1, ASYNC_MASTER"})
+  @CsvSource({
+    "reference,",
+    "rocketmq:5.5.1,",
+    "rocketmq:4.9.4,",
+    "rocketmq:5.5.1, CONTROLLER",
+    "rocketmq:5.5.1, SYNC_MASTER",
+    "rocketmq:5.5.1, ASYNC_MASTER"
+  })
   void shouldWriteAShortFirstPolicyThatCanBePlanned(String system, @Nullable Topology topology) {
     String policy = FirstPolicy.of(system, topology);
 
     assertThat(policy.lines()).hasSizeLessThanOrEqualTo(25);
     assertThat(policy).doesNotContain("accept");
-    assertThat(simulating(GateSetup.of(policy)).testing(system).decide(store).rows()).isNotEmpty().allMatch(row -> row.status() == RowStatus.NOT_RUN);
+    assertThat(simulating(GateSetup.of(policy)).testing(system).decide(store).rows())
+        .isNotEmpty()
+        .allMatch(row -> row.status() == RowStatus.NOT_RUN);
   }
 
   @Test
@@ -107,7 +181,11 @@ class PlanningTest {
         """;
     Path file = Files.write(store.resolve("policy.yaml"), text.getBytes("GBK"));
 
-    assertThat(runs(new GateSetup(Policy.read(file)))).isEqualTo(runs(GateSetup.rule("flush: sync, topology: dledger, faults: [kill], unavailability: 60s")));
+    assertThat(runs(new GateSetup(Policy.read(file))))
+        .isEqualTo(
+            runs(
+                GateSetup.rule(
+                    "flush: sync, topology: dledger, faults: [kill], unavailability: 60s")));
 
     Files.write(file, (text + "name: 门禁").getBytes("GBK"));
     assertThatThrownBy(() -> Policy.read(file)).hasMessageContaining(":7: This is not UTF-8");

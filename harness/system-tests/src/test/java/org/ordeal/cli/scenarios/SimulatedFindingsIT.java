@@ -1,5 +1,20 @@
 package org.ordeal.cli.scenarios;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.cli.CommandRun;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.findings.KnownDefect;
+import org.ordeal.verdict.findings.KnownDefects;
+
 /**
  * Each finding that the simulation has shown stays reproducible. {@code -Dordeal.findings=PATTERN}
  * tries the findings with such ids instead, to learn which of them deserve {@code simulated: true}.
@@ -30,7 +45,12 @@ class SimulatedFindingsIT {
 
   private boolean shows(String id, int seed) {
     CommandRun run =
-        CommandRun.of("run", "--spec=" + KnownDefects.SCHEME + id, "--runtime=simulation", "--seed=" + seed, "--store=" + store);
+        CommandRun.of(
+            "run",
+            "--spec=" + KnownDefects.SCHEME + id,
+            "--runtime=simulation",
+            "--seed=" + seed,
+            "--store=" + store);
     assertThat(run.code()).as(run.output()).isLessThanOrEqualTo(2);
     return RunDirectory.existing(store.resolve("latest")).readResults().failures().stream()
         .flatMap(failure -> Stream.ofNullable(failure.known()))

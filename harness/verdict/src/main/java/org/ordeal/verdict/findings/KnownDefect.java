@@ -19,8 +19,8 @@ import org.ordeal.verdict.guarantee.FaultImpact;
 /**
  * A defect of Apache RocketMQ that was traced to its source. Immutable.
  *
- * @param id never changes: results name it, and it is the anchor in {@code docs/findings.md}. A
- *     bug that others have published is {@code rocketmq-ISSUE}
+ * @param id never changes: results name it, and it is the anchor in {@code docs/findings.md}. A bug
+ *     that others have published is {@code rocketmq-ISSUE}
  * @param title one clause, without a full stop
  */
 public record KnownDefect(
@@ -30,7 +30,6 @@ public record KnownDefect(
     Releases releases,
     DefectScope configuration,
     Signatures signatures,
-    
     Remedy remedy,
     Analysis analysis) {
 
@@ -48,7 +47,6 @@ public record KnownDefect(
     remedy = remedy == null ? new Remedy(upgrade, Map.of(), false, null) : remedy;
     signatures = signatures == null ? new Signatures(List.of(), List.of(), Set.of()) : signatures;
     analysis = analysis == null ? Analysis.NONE : analysis;
-    
   }
 
   /**
@@ -163,7 +161,8 @@ public record KnownDefect(
       @Nullable String effect,
       @Nullable String cause,
       @Nullable String seen,
-      @Nullable RunSpec run, boolean simulated,
+      @Nullable RunSpec run,
+      boolean simulated,
       @Nullable String command,
       @Nullable String repair,
       @Nullable String diagram,

@@ -1,9 +1,5 @@
 package org.ordeal.verdict.findings;
 
-import org.ordeal.history.Results.DefectMatch;
-
-import static java.util.stream.Collectors.summarizingLong;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +15,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.KnownKeys;
@@ -83,17 +80,23 @@ public record Recognizer(
     return results.withFailures(all.stream().map(one -> labelDamage(one, all)).toList());
   }
 
-  /** Returns a failure. Damage to stores that is only what the clients have seen as known defects gets
-   * their label. A defect explains the store of a node that it keeps down. In any other store, each
-   * occurrence explains one queue or file.
+  /**
+   * Returns a failure. Damage to stores that is only what the clients have seen as known defects
+   * gets their label. A defect explains the store of a node that it keeps down. In any other store,
+   * each occurrence explains one queue or file.
    */
   private Failure labelDamage(Failure failure, List<Failure> all) {
-    var damages = failure.evidence().incidents().stream().map(one -> one.anomaly().details()).toList();
+    var damages =
+        failure.evidence().incidents().stream().map(one -> one.anomaly().details()).toList();
     DefectMatch cause = null;
     for (AnomalyDetails damage : damages) {
       List<Failure> seen = all.stream().filter(one -> leaves(one, damage)).toList();
       boolean down = seen.stream().anyMatch(one -> one.unrecovered().contains(damage.node()));
-      long alike = damages.stream().filter(one -> one.damage() == damage.damage()).filter(one -> Objects.equals(one.node(), damage.node())).count();
+      long alike =
+          damages.stream()
+              .filter(one -> one.damage() == damage.damage())
+              .filter(one -> Objects.equals(one.node(), damage.node()))
+              .count();
       if (!down && seen.stream().mapToLong(Failure::count).sum() < alike) {
         return failure;
       }
@@ -108,7 +111,7 @@ public record Recognizer(
         && !seen.anomalies().containsKey(AnomalyKind.DAMAGED_STORE)
         && possible.stream()
             .filter(one -> one.known().equals(seen.known()))
-            .filter(one ->  signatures(one).noneMatch(RunFailure::isOfStores))
+            .filter(one -> signatures(one).noneMatch(RunFailure::isOfStores))
             .anyMatch(one -> one.signatures().stores().contains(damage.damage()));
   }
 

@@ -217,20 +217,6 @@ class DamagedStoreTest {
   }
 
   @Test
-  void shouldNotTakeOneKindOfDamageInABaselineForAnother() throws IOException {
-    Failure hidden = onlyFailure(DamageKind.HIDDEN_MESSAGE);
-    assertThat(hidden.hasSameCauseAs(onlyFailure(DamageKind.HIDDEN_MESSAGE))).isTrue();
-    assertThat(hidden.hasSameCauseAs(onlyFailure(DamageKind.STRAY_FILE))).isFalse();
-  }
-
-  private Failure onlyFailure(DamageKind kind) throws IOException {
-    return Judge.of(damaged("runs/waived-power-loss", kind))
-        .judge(CheckBudget.standard())
-        .failures()
-        .getFirst();
-  }
-
-  @Test
   void shouldWaiveDamageAfterFailedSyncsButNotAfterAPowerLoss() throws IOException {
     RunDirectory run = damaged("runs/waived-power-loss", DamageKind.BROKEN_LOG);
     assertThat(labels(run)).hasSize(1);

@@ -102,18 +102,6 @@ class SameCauseTest {
   }
 
   @Test
-  void shouldCompareTheCausesOfFailuresThatNoDefectNames() throws IOException {
-    Failure newest = without((_, _) -> false, "OTHER").failures().getFirst();
-    Failure holes = without((_, offset) -> offset == 70, "OTHER").failures().getFirst();
-    Failure otherHoles = without((_, offset) -> offset == 50, "OTHER").failures().getFirst();
-    Failure bare = new Failure("Gone.", newest.anomalies());
-
-    assertThat(holes.hasSameCauseAs(otherHoles)).isTrue();
-    assertThat(holes.hasSameCauseAs(newest)).isFalse();
-    assertThat(bare.hasSameCauseAs(bare)).isFalse();
-  }
-
-  @Test
   void shouldKnowACutRecordOnlyIfALeaderTruncatedItsLog() throws IOException {
     Path real = Path.of("src/test/signatures/cut-record");
     Files.copy(real.resolve("run.json"), directory.resolve("run.json"));
