@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -179,7 +180,7 @@ class PlanningTest {
         controls:
         #  - {flush: async}
         """;
-    Path file = Files.write(store.resolve("policy.yaml"), text.getBytes("GBK"));
+    Path file = Files.write(store.resolve("policy.yaml"), text.getBytes(Charset.forName("GBK")));
 
     assertThat(runs(new GateSetup(Policy.read(file))))
         .isEqualTo(
@@ -187,7 +188,7 @@ class PlanningTest {
                 GateSetup.rule(
                     "flush: sync, topology: dledger, faults: [kill], unavailability: 60s")));
 
-    Files.write(file, (text + "name: 门禁").getBytes("GBK"));
+    Files.write(file, (text + "name: 门禁").getBytes(Charset.forName("GBK")));
     assertThatThrownBy(() -> Policy.read(file)).hasMessageContaining(":7: This is not UTF-8");
   }
 }
