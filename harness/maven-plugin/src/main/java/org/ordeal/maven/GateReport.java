@@ -22,6 +22,9 @@ import org.xml.sax.SAXException;
 final class GateReport {
   private static final int MAX_LISTED = 10;
 
+  /** The class of the test cases that are about the whole gate. */
+  private static final String SUMMARY_CLASS = "ordeal.summary";
+
   /** The exit code of a gate that has decided, and is closed. */
   private static final int CLOSED = 1;
 
@@ -73,13 +76,18 @@ final class GateReport {
     }
   }
 
+  /** Returns the messages of single guarantees, and then those that sum them up. */
   private static List<String> messages(NodeList problems) {
     List<String> messages = new ArrayList<>();
+    List<String> summaries = new ArrayList<>();
     for (int i = 0; i < problems.getLength(); i++) {
       Element problem = (Element) problems.item(i);
       Element test = (Element) problem.getParentNode();
-      messages.add(test.getAttribute("name") + ": " + problem.getAttribute("message"));
+      String name = test.getAttribute("name");
+      String line = name + (name.endsWith("?") ? " " : ": ") + problem.getAttribute("message");
+      (test.getAttribute("classname").equals(SUMMARY_CLASS) ? summaries : messages).add(line);
     }
+    messages.addAll(summaries);
     return messages;
   }
 

@@ -47,6 +47,23 @@ class GateReportTest {
     assertThat(published()).content().contains("4 lost");
   }
 
+  @Test
+  void shouldNameTheBrokenGuaranteeBeforeTheSummary() {
+    String summary =
+        "<testcase classname='ordeal.summary' name='Is it worse?'><failure message='Yes.'/></testcase>";
+
+    assertThatThrownBy(() -> publish(1, "", summary + LOST))
+        .hasMessageStartingWith("The gate is closed.\n  sync: 4 lost\n  Is it worse? Yes.\n");
+  }
+
+  @Test
+  void shouldOpenIfEveryFailureIsInherited() throws Exception {
+    String cases =
+        "<testcase classname='ordeal.summary' name='Is it worse?'/><testcase name='sync'><skipped/></testcase>";
+
+    assertThat(publish(0, "", cases)).endsWith("Skipped: 1");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", LOST, "<testcase name='sync'><skipped/></testcase>"})
   void shouldNotOpenByTheExitCodeAlone(String cases) {
