@@ -21,8 +21,6 @@
 
   <properties>
     <maven.compiler.release>${clients.release}</maven.compiler.release>
-    <!-- For Java 8, javac always warns about ElementType.MODULE in @NullMarked. .ci/run still reads the findings. -->
-    <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <plugin-tools.version>3.16.0</plugin-tools.version>
   </properties>

@@ -2,7 +2,4 @@
  * Unpacks and starts a release of Ordeal, on Java 8 and later. For the Maven plugin and the JUnit
  * extension; no API for users.
  */
-@NullMarked
 package org.ordeal.launcher;
-
-import org.jspecify.annotations.NullMarked;
