@@ -1,5 +1,6 @@
 package org.ordeal.model.configuration;
 
+import java.util.BitSet;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -83,9 +84,12 @@ public final class Secrets {
     return isSecret(name) || !passwordsIn(value).isEmpty();
   }
 
-  /** Returns the passwords inside a value. A server may log or store each of them on its own. */
-  private static List<String> passwordsIn(String value) {
-    List<String> passwords = new ArrayList<>();
+  /** The characters of a text from one index up to another. */
+  private record Span(int from, int to) {}
+
+  /** Finds the passwords inside a value. A server may log or store each of them on its own. */
+  private static List<Span> passwordsIn(String value) {
+    List<Span> passwords = new ArrayList<>();
     BARE.matcher(value).results().forEach(found -> passwords.add(lastGroup(found)));
     Matcher field = FIELD.matcher(value);
     // From the end of the name, since a field's value may have fields too.
@@ -98,12 +102,12 @@ public final class Secrets {
     return passwords;
   }
 
-  private static String lastGroup(MatchResult match) {
+  private static Span lastGroup(MatchResult match) {
     int group = match.groupCount();
     while (match.group(group) == null) {
       group--;
     }
-    return match.group(group);
+    return new Span(match.start(group), match.end(group));
   }
 
   /** Returns properties in order of their names, with {@link #HIDDEN} for each secret. */
@@ -143,11 +147,15 @@ public final class Secrets {
       }
       start = end + 1;
     }
-    String shown = word;
-    for (String password : passwordsIn(word)) {
-      shown = shown.replace(password, HIDDEN);
+    BitSet secret = new BitSet();
+    passwordsIn(word).forEach(span -> secret.set(span.from, span.to));
+    StringBuilder shown = new StringBuilder();
+    int plain = 0;
+    for (int at = secret.nextSetBit(0); at >= 0; at = secret.nextSetBit(plain)) {
+      shown.append(word, plain, at).append(HIDDEN);
+      plain = secret.nextClearBit(at);
     }
-    return shown;
+    return shown.append(word, plain, word.length()).toString();
   }
 
   /** Returns a text, such as a line of a log, with an asterisk for each character of a secret. */
@@ -174,7 +182,8 @@ public final class Secrets {
    * reads them.
    */
   private static List<String> spellings(String value) {
-    return Stream.concat(Stream.of(value), passwordsIn(value).stream())
+    var inside = passwordsIn(value).stream().map(span -> value.substring(span.from, span.to));
+    return Stream.concat(Stream.of(value), inside)
         .filter(secret -> !COMMON.matcher(secret).matches())
         .flatMap(secret -> Stream.of(secret, new String(secret.getBytes(UTF_8), ISO_8859_1)))
         .distinct()
