@@ -2,12 +2,15 @@ package org.ordeal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,8 +86,19 @@ class ProgramRulingsTest {
     events.set(1, new SameNameServer(0));
     Files.write(directory.resolve(WireEvent.FILE), events.stream().map(Documents::text).toList());
     assertThat(ofProgram(judge.judge(CheckBudget.standard())))
-        .as("in the old format")
-        .isEqualTo(Verdict.UNKNOWN);
+        .as("format 1 has no demands, so nobody reads the topic; a loss still counts")
+        .isEqualTo(verdict.and(Verdict.UNKNOWN));
+  }
+
+  @Test
+  void shouldReadAnOutputLineOfFormat1(@TempDir Path run) throws IOException {
+    var line = new WireEvent.LineSeen(2, 1, "c2", "shop", 7, new WireEvent.LineEffect(null, null));
+    ObjectNode stored = (ObjectNode) new ObjectMapper().readTree(Documents.text(line));
+    Path directory = Files.createDirectory(run.resolve(QueueReading.DIRECTORY));
+    Files.writeString(directory.resolve(WireEvent.FILE), stored.without("effect").toString());
+    Files.createFile(run.resolve("run.json"));
+
+    assertThat(WireEvent.read(directory, 1)).containsExactly(line);
   }
 
   private static Verdict ofProgram(Results all) {

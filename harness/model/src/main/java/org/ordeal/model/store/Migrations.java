@@ -71,6 +71,16 @@ final class Migrations {
     return evidence.path("nodes").has("lastLogs");
   }
 
+  /**
+   * Converts a line of a program's traffic. Format 1 has no effects, and no line with demands: its
+   * tests could make none.
+   */
+  static void traffic(ObjectNode event) {
+    if (event.has("absentNanos") && event.has("digest")) {
+      addIfAbsent(event, "effect", Map.of());
+    }
+  }
+
   private static void run(ObjectNode run) {
     preconditions(run);
     if (run.at("/traits/unpromised") instanceof ArrayNode names) {

@@ -1,9 +1,12 @@
 package org.ordeal.model.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -42,6 +45,12 @@ public final class RunFormat {
     return needsSeal(directory)
         || (Files.exists(evidence)
             && Migrations.hasClosingRestart(Documents.readAsStored(evidence, JsonNode.class)));
+  }
+
+  /** Returns the conversion of each line of a program's traffic; empty unless the run is older. */
+  public static Optional<Consumer<ObjectNode>> trafficMigration(Path run) {
+    boolean older = !needsSeal(run) && Files.exists(run.resolve("run.json"));
+    return older ? Optional.of(Migrations::traffic) : Optional.empty();
   }
 
   /**

@@ -41,7 +41,6 @@ import org.ordeal.verdict.program.ProgramResult.Covered;
 import org.ordeal.verdict.program.ProgramResult.MessageFlow;
 import org.ordeal.verdict.program.WireEvent.CheckRan;
 import org.ordeal.verdict.program.WireEvent.ClientSeen;
-import org.ordeal.verdict.program.WireEvent.DemandsMade;
 import org.ordeal.verdict.program.WireEvent.InstanceEnded;
 import org.ordeal.verdict.program.WireEvent.SameNameServer;
 import org.ordeal.verdict.program.WireEvent.SendMode;
@@ -136,9 +135,6 @@ public final class ProgramCheck {
     try {
       QueueReading reading = QueueReading.read(directory, round);
       List<WireEvent> events = WireEvent.read(directory, reading.events());
-      if (events.stream().noneMatch(DemandsMade.class::isInstance)) {
-        throw new IOException("an older Ordeal has recorded too little. Repeat the test.");
-      }
       // The traffic went on during the user's check, and nobody has waited for its end.
       events.removeIf(one -> one.nanos() > reading.endNanos() && !(one instanceof CheckRan));
       List<FaultSpan> spans = new ArrayList<>();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.typed.Op.OffsetRange;
+import org.ordeal.model.store.RunFormat;
 
 /**
  * One thing that a user's program was seen to do: a line of {@link #FILE}. A request counts when
@@ -37,14 +39,17 @@ public sealed interface WireEvent {
     List<WireEvent> events = new ArrayList<>();
     ObjectMapper json = new ObjectMapper().disable(FAIL_ON_UNKNOWN_PROPERTIES);
     json.registerSubtypes(WireEvent.class.getPermittedSubclasses());
+    var migration = RunFormat.trafficMigration(directory.resolve(".."));
     try (var lines =
-        json.readerFor(WireEvent.class).<WireEvent>readValues(directory.resolve(FILE).toFile())) {
+        json.readerFor(ObjectNode.class).<ObjectNode>readValues(directory.resolve(FILE).toFile())) {
       while (events.size() < count) {
         if (!lines.hasNextValue()) {
           throw new IOException(
               "%s ends after %d of %d lines".formatted(FILE, events.size(), count));
         }
-        events.add(lines.nextValue());
+        ObjectNode line = lines.nextValue();
+        migration.ifPresent(step -> step.accept(line));
+        events.add(json.treeToValue(line, WireEvent.class));
       }
     }
     return events;
