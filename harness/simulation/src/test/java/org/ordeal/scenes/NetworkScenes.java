@@ -1,6 +1,7 @@
 package org.ordeal.scenes;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -66,6 +67,25 @@ public final class NetworkScenes {
       }
     }
     return taken > 0 && taken < 16 << 20;
+  }
+
+  public static Object spinOnAFullWindow() throws IOException, InterruptedException {
+    Stage.start(
+        () -> {
+          try (ServerSocket listener = new ServerSocket(SERVER.getPort());
+              Socket client = listener.accept()) {
+            client.getInputStream().transferTo(OutputStream.nullOutputStream());
+          }
+        });
+    Thread.sleep(1_000);
+    ByteBuffer out = ByteBuffer.allocate(16 << 20);
+    try (SocketChannel channel = SocketChannel.open(SERVER)) {
+      channel.configureBlocking(false);
+      for (int i = 0; i < 10_000 && out.hasRemaining(); i++) {
+        channel.write(out);
+      }
+    }
+    return out.remaining();
   }
 
   public static Object readFromAKilledPeer() throws IOException, InterruptedException {

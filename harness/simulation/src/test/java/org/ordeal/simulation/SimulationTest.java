@@ -75,6 +75,7 @@ class SimulationTest {
           """
       echo                | true
       writeToAPausedPeer  | true
+          spinOnAFullWindow   | 0
       readFromAKilledPeer | -1
       readFromASilentPeer | java.net.SocketTimeoutException
       dialNobody          | java.net.ConnectException

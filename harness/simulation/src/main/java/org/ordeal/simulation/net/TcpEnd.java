@@ -31,6 +31,11 @@ final class TcpEnd extends MemorySocket {
    */
   private static final long TOGETHER_NANOS = 10_000;
 
+  /** Refused writes in a row after which a writer is taken to spin until its peer reads. */
+  private static final int SPINNING_WRITES = 32;
+
+  private static final long SPIN_PAUSE_NANOS = 2_000_000;
+
   private final Queue<ByteBuffer> received = new ArrayDeque<>();
   @Nullable InetSocketAddress remote;
   boolean connecting;
@@ -43,6 +48,7 @@ final class TcpEnd extends MemorySocket {
   private boolean peerFinished;
   private boolean reset;
   private int unreadByPeer;
+  private int refusedWrites;
   private long lastSentNanos = Long.MIN_VALUE / 2;
   private long lastArrivalNanos;
 
@@ -175,6 +181,9 @@ final class TcpEnd extends MemorySocket {
       unreadByPeer += packet.length;
       TcpEnd other = Objects.requireNonNull(peer);
       send(() -> other.receive(packet));
+      refusedWrites = 0;
+    } else if (wanted > 0 && ++refusedWrites > SPINNING_WRITES) {
+      SimulatedThread.caller().delay(SPIN_PAUSE_NANOS);
     }
     return packet.length;
   }
