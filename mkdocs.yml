@@ -74,11 +74,13 @@ nav:
       - developers/forks.md
   - 中文:
       - index.zh.md
+      - how-to/install.zh.md
       - tutorials/first-run.zh.md
       - tutorials/gate.zh.md
       - tutorials/test.zh.md
       - tutorials/program.zh.md
       - tutorials/junit.zh.md
+      - how-to/chaos.zh.md
       - verdicts.zh.md
       - choosing.zh.md
       - findings.zh.md
