@@ -81,6 +81,7 @@ nav:
       - tutorials/program.zh.md
       - tutorials/junit.zh.md
       - how-to/chaos.zh.md
+      - how-to/policy.zh.md
       - verdicts.zh.md
       - choosing.zh.md
       - findings.zh.md

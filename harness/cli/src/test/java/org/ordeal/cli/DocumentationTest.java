@@ -1,6 +1,7 @@
 package org.ordeal.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,10 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.options.RunOptions;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.history.GuaranteeKind;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.suite.policy.Policy;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -108,6 +111,21 @@ class DocumentationTest {
 
   private static List<String> commits(String page) {
     return COMMIT.matcher(ManualLinksTest.prose(page)).results().map(MatchResult::group).toList();
+  }
+
+  /** A later block of a page adds keys to the policy of the first block. */
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/tutorials/gate.md", "docs/how-to/policy.md"})
+  void shouldShowAValidPolicy(String page) throws IOException {
+    String policy =
+        Pattern.compile("(?s)```yaml\n(.*?)```")
+            .matcher(Files.readString(HOME.resolve(page)))
+            .results()
+            .map(block -> block.group(1))
+            .collect(joining());
+
+    assertThat(Policy.parse(page, policy).warnings()).isEmpty();
+    assertThat(policy).contains("guarantees:");
   }
 
   @Test

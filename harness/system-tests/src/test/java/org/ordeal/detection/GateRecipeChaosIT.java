@@ -82,7 +82,7 @@ class GateRecipeChaosIT {
             .get(number - 1)
             .group(1);
     List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-    words.set(words.indexOf("reference"), system);
+    words.set(words.indexOf("dist:build/rocketmq"), system);
     words.addAll(List.of(more));
     words.add("--policy=" + scratch.resolve("policy.yaml"));
     words.add("--store=" + scratch.resolve("store"));
