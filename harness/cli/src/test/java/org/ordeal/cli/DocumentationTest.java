@@ -68,7 +68,7 @@ class DocumentationTest {
                     .doesNotThrowAnyException());
   }
 
-  /** On a machine without FUSE, a stated SYNC_FLUSH would make the run of processes unknown. */
+  /** A stated SYNC_FLUSH would make the run unknown on a machine without FUSE. */
   @ParameterizedTest
   @CsvSource({"'', false", "' --flush sync', true"})
   void shouldBeginTheReadmeWithARunThatNeedsNoFaultDisks(String added, boolean demandsSync)
@@ -77,14 +77,14 @@ class DocumentationTest {
         COMMAND
             .matcher(Files.readString(HOME.resolve("README.md")))
             .results()
-            .map(command -> command.group(1))
-            .filter(command -> !command.contains("--runtime simulation"))
             .findFirst()
-            .orElseThrow();
+            .orElseThrow()
+            .group(1);
 
     RunSpec run = request(first + added);
 
     assertThat(run.mustTest().contains(GuaranteeKind.SYNCED)).isEqualTo(demandsSync);
+    assertThat(first).as("the first run is of real processes").doesNotContain("--runtime");
   }
 
   private static RunSpec request(String line) {
