@@ -145,7 +145,11 @@ record ComparisonAdvice(
               lossy.isEmpty() ? "" : ", and both lost messages (%s)".formatted(titles(lossy)));
     }
     List<TestEvent> uneven =
-        events(event -> !lossy.contains(event) && !all(one -> one.losses(event).lossy() == 0));
+        events(
+            event ->
+                judged.contains(event)
+                    && !lossy.contains(event)
+                    && !all(one -> one.losses(event).lossy() == 0));
     if (!uneven.isEmpty()) {
       return "No advice: only some variants lost messages (%s), but in too few trials to rule out chance"
           .formatted(titles(uneven));

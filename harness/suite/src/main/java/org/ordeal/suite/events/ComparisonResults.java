@@ -175,6 +175,10 @@ public final class ComparisonResults {
       rows.add(speedRow(variant.name()));
     }
     List<String> untested = new ArrayList<>(gaps);
+    long uncounted = trials.stream().filter(one -> one.simulated() && !one.counts()).count();
+    if (uncounted > 0) {
+      untested.add(Plurals.counted(uncounted, "simulated trial") + " without a result");
+    }
     untested.add(
         events.stream().map(TestEvent::name).collect(joining(", ", "faults other than ", "")));
     List<SummarySection> sections =

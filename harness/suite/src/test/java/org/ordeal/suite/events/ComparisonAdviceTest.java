@@ -74,7 +74,8 @@ class ComparisonAdviceTest {
   void shouldNotTakeAMissingResultForSafety() {
     VariantFigures untried = variant("a=1", KEPT, EventLosses.NONE, UNMEASURED);
 
-    assertThat(advice(untried, variant("a=2", KEPT, LOST, UNMEASURED))).startsWith("No advice");
+    assertThat(advice(untried, variant("a=2", KEPT, LOST, UNMEASURED)))
+        .startsWith("No advice: some events have no result (all lose power)");
     assertThat(advice(untried, variant("a=2", KEPT, KEPT, UNMEASURED))).startsWith("No advice");
   }
 

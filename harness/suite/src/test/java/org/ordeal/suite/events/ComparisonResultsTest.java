@@ -36,6 +36,8 @@ class ComparisonResultsTest {
             List.of("lost: all lose power", "0", "1,200"),
             List.of("  simulated", "0 in 1 trial", "7 in 1 of 2 trials"))
         .contains(List.of("sends a second", "not measured", "not measured"));
+    assertThat(results.summary(SUBJECT).sections())
+        .anyMatch(section -> section.lines().contains("1 simulated trial without a result"));
   }
 
   @Test
