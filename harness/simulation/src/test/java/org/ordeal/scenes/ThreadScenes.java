@@ -177,6 +177,26 @@ public final class ThreadScenes {
     return rounds;
   }
 
+  /** The loop spins at first, so the brake learns of it. Then it has work. */
+  public static Object spinAndThenWork() throws InterruptedException {
+    AtomicBoolean due = new AtomicBoolean();
+    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> due.set(true));
+    drain(due, 1);
+    long start = System.nanoTime();
+    drain(due, 100_000);
+    return System.nanoTime() - start < 100_000_000;
+  }
+
+  private static void drain(AtomicBoolean due, long entries) throws InterruptedException {
+    ByteBuffer queue = ByteBuffer.allocateDirect(Long.BYTES);
+    for (long done = 0; done < entries; done += due.get() ? 1 : 0) {
+      if (due.get()) {
+        queue.putLong(0, done);
+      }
+    }
+    Thread.sleep(1);
+  }
+
   public static Object pollInVain() throws InterruptedException {
     long longest = 0;
     int polls = 0;

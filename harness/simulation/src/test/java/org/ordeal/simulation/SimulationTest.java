@@ -61,7 +61,8 @@ class SimulationTest {
       pause            | 2 3
       shiftAClock      | 3
       spinUntilATimer  | left
-      pollInVain       | true true
+      spinAndThenWork  | true
+          pollInVain       | true true
           pollForAStore    | true
       """)
   void shouldRunThreadsAsAMachineDoes(String scene, String result) throws IOException {

@@ -39,6 +39,7 @@ public final class Kernel {
   private static volatile @Nullable Kernel running;
 
   final Dice dice;
+  final SpinBrake brake;
   final MonitorWaits monitors = new MonitorWaits();
 
   /** Those of the JVM; a process does not inherit from the one that starts it. */
@@ -51,7 +52,7 @@ public final class Kernel {
   private final Set<SimulatedProcess> processes = new LinkedHashSet<>();
   private final Set<String> doubts = new LinkedHashSet<>();
   private final Dice threadSeeds;
-  private final SpinBrake brake;
+
   private final int pointsPerPreemption;
 
   private long pointsToPreemption = 1;
@@ -155,6 +156,7 @@ public final class Kernel {
 
   private void waited(SimulatedThread thread) {
     thread.loopRounds = 0;
+    thread.storedInRound = 0;
     SpinBrake.Braking braking = thread.braking;
     if (braking != null) {
       brake.release(thread, braking);

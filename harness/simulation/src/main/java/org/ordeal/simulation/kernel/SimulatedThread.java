@@ -38,6 +38,9 @@ public final class SimulatedThread implements Executor {
   /** Rounds of loops since it last waited of its own accord. */
   int loopRounds;
 
+  /** The round in which it last stored something. */
+  int storedInRound;
+
   SpinBrake.@Nullable Braking braking;
 
   /** Time for which only timeouts have ended its waits, with nothing sent or stored. */
@@ -130,6 +133,7 @@ public final class SimulatedThread implements Executor {
     if (undisturbed == 0) {
       idleNanos = 0;
       process.pollers.hurry(kernel.nanos());
+      kernel.brake.stored(this);
     }
   }
 

@@ -64,15 +64,24 @@ final class SpinBrake {
     if (thread.loopRounds % SLICE_ROUNDS != 0) {
       return;
     }
-    if (braking == null && (thread.loopRounds > MAX_ROUNDS || spinning.contains(loop))) {
-      braking =
-          new Braking(
-              loop, kernel.nanos(), spinning.contains(loop) ? SLICE_ROUNDS : LONG_SLICE_ROUNDS);
+    boolean spins =
+        thread.loopRounds - thread.storedInRound > KNOWN_ROUNDS && spinning.contains(loop);
+    if (braking == null && (spins || thread.loopRounds > MAX_ROUNDS)) {
+      braking = new Braking(loop, kernel.nanos(), spins ? SLICE_ROUNDS : LONG_SLICE_ROUNDS);
       thread.braking = braking;
     }
     if (braking != null && thread.loopRounds % braking.sliceRounds == 0) {
       thread.delay(kernel.dice.around(PAUSE_NANOS));
       braking.roundsInSlice = 0;
+    }
+  }
+
+  /** Notes that a thread stores something: a loop that is known to spin has found work. */
+  void stored(SimulatedThread thread) {
+    thread.storedInRound = thread.loopRounds;
+    Braking braking = thread.braking;
+    if (braking != null && thread.loopRounds <= MAX_ROUNDS) {
+      release(thread, braking);
     }
   }
 
