@@ -26,6 +26,7 @@ import org.ordeal.cli.run.ConformanceCommand;
 import org.ordeal.cli.run.ExploreCommand;
 import org.ordeal.cli.run.MatrixCommand;
 import org.ordeal.cli.run.RunCommand;
+import org.ordeal.cli.run.SearchCommand;
 import org.ordeal.cli.run.TestCommand;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.text.Labeled;
@@ -74,6 +75,7 @@ public final class Main implements Callable<Integer> {
           LintCommand.class,
           AuditCommand.class,
           MatrixCommand.class,
+          SearchCommand.class,
           GateCommand.class,
           ShowCommand.class,
           CheckCommand.class,

@@ -14,7 +14,8 @@ public record Samples(List<Long> amounts) {
     amounts = List.copyOf(amounts);
   }
 
-  static Samples of(List<TryResult> tries, Symptom symptom) {
+  /** Returns the amounts in those tries that tell whether the symptom occurs. */
+  public static Samples of(List<TryResult> tries, Symptom symptom) {
     return new Samples(
         tries.stream()
             .filter(one -> one.isSampleOf(symptom))

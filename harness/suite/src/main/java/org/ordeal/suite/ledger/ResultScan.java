@@ -19,7 +19,7 @@ import org.ordeal.reports.ConformanceReport;
 
 /**
  * The ledgers and results at or below some directories, however deep. The scan follows links, and
- * leaves out the runs of the detection benchmark, which are broken on purpose.
+ * leaves out the runs of the detection benchmark, which are broken on purpose, and searches.
  *
  * @param results the real paths of all directories with a file of a result, complete or not
  * @param brokenLinks links that lead nowhere, and so may have led to a failed run
@@ -28,6 +28,9 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
 
   /** The folder of a store with the tries of baselines, and a ledger of its own. */
   public static final String BASELINE = "gate-baseline";
+
+  /** The state of a search, which deletes most of its runs and judges the others itself. */
+  public static final String SEARCH = "search.json";
 
   /** Any of these marks a result, so that none hides by losing one file. */
   private static final List<String> MARKS =
@@ -69,7 +72,9 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
     boolean brokenOnPurpose =
         directory.endsWith(RunDirectory.DETECTION)
             && Files.isDirectory(directory.resolve("trials"));
-    if (!visited.add(directory) || (brokenOnPurpose && visited.size() > 1)) {
+    boolean search =
+        Files.exists(directory.resolve(SEARCH)) && Files.exists(directory.resolve(TryLedger.FILE));
+    if (!visited.add(directory) || search || (brokenOnPurpose && visited.size() > 1)) {
       return;
     }
     if (MARKS.stream()

@@ -12,12 +12,12 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 
 /** Reads the labels of known defects from a stored result. They advise, and decide nothing. */
-final class DefectLabels {
+public final class DefectLabels {
 
   private DefectLabels() {}
 
   /** Returns a sentence for each known defect among the failures with the anomaly of a symptom. */
-  static List<String> of(Path result, Symptom symptom) {
+  public static List<String> of(Path result, Symptom symptom) {
     try {
       Stream<DefectMatch> labels =
           Files.exists(result.resolve(ExplorationResults.FILE))

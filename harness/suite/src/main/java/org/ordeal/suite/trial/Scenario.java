@@ -18,7 +18,7 @@ import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Testbed;
 
 /** Tries that differ only in build and seed: runs, explorations or conformance cases. Immutable. */
-public sealed interface Scenario permits RunScenario, ImageScenario, CaseScenario {
+public sealed interface Scenario permits RunScenario, SearchScenario, ImageScenario, CaseScenario {
 
   /** Returns a digest of all that decides the outcome, but for build and seed. */
   String id();

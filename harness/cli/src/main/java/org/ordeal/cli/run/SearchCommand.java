@@ -1,0 +1,225 @@
+package org.ordeal.cli.run;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.options.StoreOption;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.SpecFile;
+import org.ordeal.suite.Shard;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.TrialSpace;
+import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
+import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.search.Search;
+import org.ordeal.suite.search.SearchBudget;
+import org.ordeal.suite.search.SearchRequest;
+import org.ordeal.suite.search.SearchState;
+import org.ordeal.suite.search.SymptomRow;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code ordeal search}: random simulated trials, for as long as the user likes. */
+@Command(
+    name = "search",
+    description = {
+      "Searches for bugs with random simulated trials.",
+      "A seed draws each trial: topology, settings, features and faults. Failures are shrunk, and equal symptoms are one row. The same command continues an earlier search.",
+      "Exit code: 0 nothing found, or nothing that the baseline lacks; 1 a violation; 2 a symptom is undecided."
+    },
+    footer = {
+      "  ordeal search --system 5.5.1 --time 10m",
+      "  ordeal search --system dist:build --baseline 5.5.1 --time 8h",
+      "  ordeal search --system dist:build --time 8h --shard 2/4"
+    })
+public final class SearchCommand extends Subcommand {
+  private static final int PREVIEWED_TRIALS = 5;
+  private static final Duration BETWEEN_LINES = Duration.ofSeconds(30);
+
+  @Option(
+      names = "--system",
+      paramLabel = "SYSTEM",
+      defaultValue = "reference",
+      description =
+          "System under test: reference, a version of Apache RocketMQ such as 5.5.0, or dist:DIR. Default: ${DEFAULT-VALUE}.")
+  private String system;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "SYSTEM",
+      description =
+          "Your last release. Changed code gets more trials, and failures that it has too do not count. Default: none.")
+  private @Nullable String baseline;
+
+  @Option(
+      names = "--time",
+      paramLabel = "DURATION",
+      defaultValue = "10m",
+      description = "Time after which no further run begins. Default: ${DEFAULT-VALUE}.")
+  private Duration time;
+
+  @Option(
+      names = "--trials",
+      paramLabel = "N",
+      description =
+          "End after the first N trials of the seed, all shards together. Default: no limit.")
+  private int trials = Integer.MAX_VALUE;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Seed of all trials. Default: ${DEFAULT-VALUE}.")
+  private long seed;
+
+  @Option(
+      names = "--topology",
+      paramLabel = "TOPOLOGY",
+      split = ",",
+      description = "Topologies to draw from. Default: all that the system has.")
+  private List<Topology> topologies = List.of();
+
+  @Option(
+      names = "--property",
+      paramLabel = "NAME=VALUE",
+      description = "A property that every trial has; may be given several times.")
+  private Map<String, String> properties = Map.of();
+
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      defaultValue = "1/1",
+      description = "This machine's share of the trials. Default: ${DEFAULT-VALUE}.")
+  private String shard;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Trials at once. Default: one for each processor and free GiB.")
+  private @Nullable Integer jobs;
+
+  @Option(
+      names = "--no-shrink",
+      description = "Spend all time on new trials. A later call can shrink.")
+  private boolean noShrink;
+
+  @Option(names = "--dry-run", description = "Print the first trials, and start nothing.")
+  private boolean dryRun;
+
+  @Option(names = "--json", description = "Print the results as one JSON object.")
+  private boolean json;
+
+  @Mixin private StoreOption store;
+
+  private Instant nextLine = Instant.MIN;
+
+  @Override
+  public Integer call() {
+    if (trials < 1 || (jobs != null && jobs < 1)) {
+      throw new UsageException("--trials and --jobs must be at least 1.");
+    }
+    if (dryRun) {
+      refuse("has no effect with --dry-run", "--json");
+    }
+    Shard share = Shard.parse(shard);
+    Console console = Console.of(spec, json);
+    int processors = Runtime.getRuntime().availableProcessors();
+    Testbed testbed =
+        console
+            .testbed()
+            .sideBySide(
+                jobs == null ? processors : Math.min(jobs, processors),
+                Machine.availableMebibytes().orElse(0L));
+    String name = SpecFile.systemName(system);
+    SystemUnderTest build = resolve(testbed, name);
+    String oldName = baseline == null ? "" : SpecFile.systemName(baseline);
+    SystemUnderTest old = baseline == null ? null : resolve(testbed, oldName);
+    SpaceLimits limits = new SpaceLimits(topologies, KnownKeys.spelling("", properties));
+    TrialSpace space = TrialSpace.of(name, build, old, limits);
+    var _ = space.draw(seed, 0); // A wrong command line creates no directory.
+    console.seed(seed, Systems.traits(name));
+    console.summary(SearchText.space(space, old != null));
+    if (dryRun) {
+      IntStream.range(0, given("--trials") ? trials : Integer.MAX_VALUE)
+          .filter(share::has)
+          .limit(given("--trials") ? trials : PREVIEWED_TRIALS)
+          .forEach(
+              number ->
+                  SearchText.trial(number, space.draw(seed, number)).forEach(console::summary));
+      return ExitCode.PASS.number();
+    }
+    SearchRequest request =
+        new SearchRequest(
+            new BuildName(name, build.digest()),
+            old == null ? null : new BuildName(oldName, old.digest()),
+            seed,
+            limits,
+            share,
+            Testbed.harnessDigest());
+    try (Search search =
+        Search.open(request, space, testbed, store.directory("search"), commandLine())) {
+      return console.interruptible(
+          "The search was interrupted.", () -> run(search, space, console));
+    }
+  }
+
+  private static SystemUnderTest resolve(Testbed testbed, String name) {
+    RunSpec run = SpecFile.defaults().withSystem(name);
+    return testbed.system(run.withCluster(run.cluster().withRuntime(Servers.SIMULATION)));
+  }
+
+  private ExitCode run(Search search, TrialSpace space, Console console) {
+    int before = search.state().effort().trials();
+    if (before > 0) {
+      console.log("Continuing after %d trials.".formatted(before));
+    }
+    boolean interrupted = false;
+    try {
+      search.run(
+          new SearchBudget(Instant.now().plus(time), trials, !noShrink),
+          (state, news) -> progress(console, state, news));
+    } catch (InterruptedException asked) {
+      interrupted = true;
+      console.log("The search was interrupted. The same command continues it.");
+    }
+    SearchState state = search.state();
+    SearchText.report(state, space, search.directory()).forEach(console::summary);
+    Verdict verdict =
+        interrupted && state.verdict() == Verdict.PASS ? Verdict.UNKNOWN : state.verdict();
+    console.verdict(verdict, SearchText.headline(state));
+    console.summary("results " + search.directory());
+    if (json) {
+      ObjectNode results = (ObjectNode) Documents.tree(state);
+      results.put("verdict", verdict.label()).put("directory", search.directory().toString());
+      results.set("unsetSwitches", Documents.tree(space.unsetSwitches(state.settings())));
+      console.result(results.toString());
+    }
+    return ExitCode.of(verdict);
+  }
+
+  private void progress(Console console, SearchState state, List<SymptomRow> news) {
+    news.forEach(
+        row -> console.log("trial %d: %s".formatted(row.witness().trial(), SearchText.title(row))));
+    if (Instant.now().isAfter(nextLine)) {
+      console.log(SearchText.effort(state));
+      nextLine = Instant.now().plus(BETWEEN_LINES);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package org.ordeal.cli.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.gate.Attribution;
+import org.ordeal.gate.LossPlace;
+import org.ordeal.gate.Symptom;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.ShellWords;
+import org.ordeal.suite.draw.Setting;
+import org.ordeal.suite.draw.TrialSpace;
+import org.ordeal.suite.search.SearchState;
+import org.ordeal.suite.search.SearchState.SearchEffort;
+import org.ordeal.suite.search.Story;
+import org.ordeal.suite.search.SymptomRow;
+
+/** The sentences of {@code ordeal search}. */
+final class SearchText {
+  private SearchText() {}
+
+  static String space(TrialSpace space, boolean compared) {
+    long switches = space.settings().stream().filter(Setting::isSwitch).count();
+    String own =
+        "The build has %d switches and %d numbers to vary."
+            .formatted(switches, space.settings().size() - switches);
+    return !compared
+        ? own
+        : "%s Methods that differ from the baseline: %d. Switches that they read: %d."
+            .formatted(own, space.changes().methods().size(), space.unsetSwitches(Set.of()).size());
+  }
+
+  static List<String> trial(int number, RunSpec spec) {
+    List<String> lines = new ArrayList<>(List.of("", "trial " + number));
+    Story.of(spec).forEach(line -> lines.add("  " + line));
+    return lines;
+  }
+
+  static String effort(SearchState state) {
+    SearchEffort effort = state.effort();
+    double minutes = Math.max(1, effort.trialMillis()) / 60_000.0;
+    return String.format(
+        Locale.ROOT,
+        "Trials: %d. Faults: %d. Symptoms: %d. One job makes %.1f trials and %.1f faults a minute.",
+        effort.trials(),
+        effort.faults(),
+        state.rows().size(),
+        effort.trials() / minutes,
+        effort.faults() / minutes);
+  }
+
+  static String title(SymptomRow row) {
+    Symptom symptom = row.key().symptom();
+    List<String> details =
+        Stream.of(
+                symptom.detail(), symptom.place() == LossPlace.NONE ? "" : symptom.place().label())
+            .filter(part -> !part.isEmpty())
+            .toList();
+    return "%s%s on %s%s"
+        .formatted(
+            symptom.anomaly(),
+            details.isEmpty() ? "" : " (%s)".formatted(String.join(", ", details)),
+            row.key().topology(),
+            comparison(row.key().attribution()));
+  }
+
+  private static String comparison(@Nullable Attribution attribution) {
+    return switch (attribution) {
+      case null -> "";
+      case REGRESSION -> ": a regression";
+      case LARGER -> ": larger than in the baseline";
+      case NEEDS_TRIALS -> ": not yet compared with the baseline";
+      case TOO_RARE -> ": not seen in the baseline, but too rare to tell";
+      case INHERITED -> ": the baseline has it too";
+    };
+  }
+
+  /** Tells each witness once, with all symptoms that it shows. */
+  static List<String> report(SearchState state, TrialSpace space, Path directory) {
+    Map<String, List<SymptomRow>> byRun = new LinkedHashMap<>();
+    state
+        .rows()
+        .forEach(
+            row ->
+                byRun.computeIfAbsent(row.witness().directory(), _ -> new ArrayList<>()).add(row));
+    List<String> lines = new ArrayList<>();
+    for (List<SymptomRow> rows : byRun.values()) {
+      lines.add("");
+      for (SymptomRow row : rows) {
+        lines.add("%s (in %d of the trials)".formatted(title(row), row.trials()));
+        lines.add("  " + row.witness().example().lines().findFirst().orElse(""));
+        row.key().known().forEach(known -> lines.add("  " + known));
+      }
+      SymptomRow first = rows.getFirst();
+      if (first.key().attribution() != Attribution.INHERITED) {
+        lines.add(
+            "  Trial %d, %s:"
+                .formatted(
+                    first.witness().trial(), first.shrunk() ? "shrunk" : "not fully shrunk"));
+        Story.of(first.witness().spec()).forEach(line -> lines.add("    " + line));
+      }
+      Path run = directory.resolve(first.witness().directory());
+      lines.add("  ordeal run --spec " + ShellWords.quoted(run.toString()));
+    }
+    lines.add("");
+    List<String> unset = space.unsetSwitches(state.settings());
+    if (!unset.isEmpty()) {
+      lines.add(
+          "Changed code reads these switches, and no trial has set them: %s."
+              .formatted(String.join(", ", unset)));
+    }
+    lines.add(effort(state));
+    return lines;
+  }
+
+  static String headline(SearchState state) {
+    return switch (state.verdict()) {
+      case FAIL -> "The search has found a failure.";
+      case PASS ->
+          state.rows().isEmpty()
+              ? "No trial has shown a symptom."
+              : "The baseline has every symptom too.";
+      case UNKNOWN ->
+          state.rows().isEmpty()
+              ? "No trial was finished."
+              : "No failure is certain, but some symptoms are undecided.";
+    };
+  }
+}

@@ -1,0 +1,223 @@
+package org.ordeal.suite.draw;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.ordeal.faults.Attribute;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.process.ClockFault;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.FaultScript;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.ScriptStep;
+import org.ordeal.model.run.ScriptStep.HoldCondition;
+import org.ordeal.runner.plan.CompoundFault;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.SeededRandom;
+import org.ordeal.suite.Testbed;
+
+/**
+ * Draws the rounds of one trial from the catalogue, by what each fault declares. A step begins
+ * under the step before it or just as that one ends, and so meets its election or recovery. For one
+ * use.
+ */
+final class FaultDraw {
+  /**
+   * After damage a correct broker may stay down, and messages may be lost. Apache's store cannot
+   * survive a full disk under its memory maps.
+   */
+  private static final Trait[] UNFAIR = {
+    Trait.UNKNOWN,
+    Trait.TESTS_ACKNOWLEDGEMENTS,
+    Trait.DAMAGES_FILES,
+    Trait.ROLLS_BACK_FILES,
+    Trait.FILLS_DISK
+  };
+
+  /** From a step of NTP to a day, which is less than the retention of a log. */
+  private static final List<Long> CLOCK_JUMPS_MILLIS =
+      List.of(-3_000L, 1_000L, 5_000L, 30_000L, 3_600_000L, 90_000_000L);
+
+  private static final int MAX_ATTEMPTS = 40;
+
+  private final FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
+  private final RunSpec run;
+  private final List<String> changedMethods;
+  private final SeededRandom random;
+  private final List<Fault> faults;
+
+  /** Takes a run that can be planned, and that has no faults. */
+  FaultDraw(RunSpec run, List<String> changedMethods, SeededRandom random) {
+    this.run = run;
+    this.changedMethods = changedMethods;
+    this.random = random;
+    List<Fault> deck = new ArrayList<>();
+    Map<String, FaultTraits> declared = catalogue.traits();
+    for (Fault fault : catalogue.faults()) {
+      FaultTraits traits = Objects.requireNonNull(declared.get(fault.name()));
+      if (!fault.once() && !traits.has(UNFAIR)) {
+        // Most bugs of a store show only in its next start.
+        boolean restarts = traits.has(Trait.ENDS_PROCESS) && !traits.has(Trait.IN_TURN);
+        deck.addAll(Collections.nCopies(restarts ? 3 : 1, fault));
+      }
+    }
+    faults = deck;
+  }
+
+  /**
+   * Returns one to four rounds.
+   *
+   * @throws ImpossibleException if the cluster takes no fault that was drawn
+   */
+  FaultScript script() {
+    List<List<ScriptStep>> rounds = new ArrayList<>();
+    for (int left = random.pick(List.of(1, 1, 1, 2, 2, 4)); left > 0; left--) {
+      List<ScriptStep> round = extended(List.of());
+      for (int more = random.pick(List.of(0, 0, 0, 1, 1, 2)); more > 0; more--) {
+        round = extended(round);
+      }
+      rounds.add(round);
+    }
+    return new FaultScript(null, null, List.of(), rounds);
+  }
+
+  private List<ScriptStep> extended(List<ScriptStep> round) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      try {
+        List<ScriptStep> longer = new ArrayList<>(round);
+        longer.addAll(round.isEmpty() && random.nextInt(4) == 0 ? compound() : step(round));
+        if (longer.size() > round.size() && isFair(longer)) {
+          return longer;
+        }
+      } catch (OrdealException impossible) {
+        // This cluster cannot take it: draw another.
+      }
+    }
+    throw new ImpossibleException("No fault can be injected into: %s.".formatted(run.describe()));
+  }
+
+  private List<ScriptStep> compound() {
+    CompoundFault fault = random.pick(List.of(CompoundFault.values()));
+    boolean fits = fault.script().fits(run.cluster().groupSize(), run.cluster().topology());
+    return fits ? catalogue.round(new FaultRequest(fault.label(), null), run) : List.of();
+  }
+
+  /** Returns the next step of a round; none if the draw does not fit the steps before it. */
+  private List<ScriptStep> step(List<ScriptStep> before) {
+    Fault fault = random.pick(faults);
+    List<FaultTarget> targets =
+        fault.targets().stream()
+            .filter(target -> !before.isEmpty() || !target.isRelative())
+            .filter(target -> target != FaultTarget.NEW_LEADER || isFailOver(before.getLast()))
+            .filter(target -> target != FaultTarget.FORMER_LEADER || isFailOver(before.getLast()))
+            .toList();
+    boolean bystanders = random.nextInt(6) == 0;
+    List<FaultTarget> wanted =
+        targets.stream().filter(one -> one.hitsBrokers() != bystanders).toList();
+    if (wanted.isEmpty()) {
+      return List.of();
+    }
+    FaultTarget target = random.pick(wanted);
+    FaultRequest request = new FaultRequest(fault.name(), target, attributes(fault));
+    boolean overlaps = !before.isEmpty() && mayOverlap(before.getLast(), request);
+    boolean deposes =
+        target.aimsAtLeader()
+            && !fault.momentary()
+            && traits(request).has(Trait.ENDS_PROCESS, Trait.SILENCES);
+    return List.of(
+        new ScriptStep(
+            request.toString(),
+            List.of(),
+            overlaps || before.isEmpty() ? Event.ACTIVE : Event.HEALED,
+            Integer.toString(before.isEmpty() ? 0 : random.pick(List.of(0, 50, 300, 1_000, 3_000))),
+            Integer.toString(
+                fault.momentary() ? 0 : random.pick(List.of(500, 2_000, 3_000, 6_000))),
+            deposes && canFailOver() && random.nextInt(3) > 0 ? HoldCondition.FAIL_OVER : null,
+            List.of()));
+  }
+
+  private boolean canFailOver() {
+    return run.cluster().topology().elects() && run.cluster().groupSize() > 1;
+  }
+
+  private boolean isFailOver(ScriptStep step) {
+    return canFailOver() && step.until() == HoldCondition.FAIL_OVER;
+  }
+
+  /**
+   * A fault needs a running node to act on, and two faults of one kind would claim the same one.
+   */
+  private boolean mayOverlap(ScriptStep earlier, FaultRequest later) {
+    FaultRequest first = earlier.request();
+    FaultTarget target = Objects.requireNonNull(later.target());
+    boolean elsewhere =
+        target == FaultTarget.NEW_LEADER
+            || target == FaultTarget.OTHERS
+            || target == FaultTarget.ANOTHER
+            || target.kind() != Objects.requireNonNull(first.target()).kind();
+    boolean leavesRunning =
+        !traits(first).has(Trait.ENDS_PROCESS, Trait.SILENCES)
+            && !first.fault().equals(later.fault());
+    return !catalogue.named(first.fault()).momentary()
+        && (elsewhere || (leavesRunning && random.nextInt(4) > 0));
+  }
+
+  private FaultTraits traits(FaultRequest request) {
+    return catalogue.named(request.fault()).traits(request.attributes());
+  }
+
+  private Map<String, Object> attributes(Fault fault) {
+    Map<String, Object> drawn = new TreeMap<>(fault.mixedAttributes());
+    boolean varied = random.nextBoolean();
+    for (Attribute attribute : fault.attributes()) {
+      if (attribute.name().equals(ClockFault.OFFSET)) {
+        drawn.put(attribute.name(), random.pick(CLOCK_JUMPS_MILLIS));
+      } else if (varied && random.nextBoolean()) {
+        value(attribute).ifPresent(value -> drawn.put(attribute.name(), value));
+      }
+    }
+    drawn.replaceAll((_, value) -> value.toString());
+    try {
+      var _ = fault.complete(drawn);
+      return drawn;
+    } catch (IllegalArgumentException contradictory) {
+      return fault.mixedAttributes();
+    }
+  }
+
+  /** Whole numbers keep their defaults: their bounds are far beyond the length of a trial. */
+  private Optional<Object> value(Attribute attribute) {
+    if (attribute.choices().size() > 1) {
+      return Optional.of(random.pick(attribute.choices().subList(1, attribute.choices().size())));
+    }
+    Double least = attribute.least();
+    Double most = attribute.most();
+    if (attribute.defaultValue() instanceof Double && least != null && most != null) {
+      return Optional.of(random.pick(List.of(least, (least + most) / 2, most)));
+    }
+    return Optional.empty();
+  }
+
+  /** Only a follower can lose its disk without an operator. Throws as {@link Testbed#plan} does. */
+  private boolean isFair(List<ScriptStep> round) {
+    Schedule schedule =
+        Testbed.schedule(run, new FaultScript(null, null, List.of(), List.of(round)));
+    return schedule.faults().stream()
+        .noneMatch(
+            step ->
+                step.traits().has(UNFAIR)
+                    || (step.traits().has(Trait.LOSES_DISK)
+                        && step.target() != FaultTarget.FOLLOWER));
+  }
+}

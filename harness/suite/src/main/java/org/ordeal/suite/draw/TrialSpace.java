@@ -1,0 +1,254 @@
+package org.ordeal.suite.draw;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.settings.HarnessSetting;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.run.FaultScript;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Pace;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.runner.plan.GivenProperties;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.SeededRandom;
+import org.ordeal.suite.Testbed;
+import org.ordeal.workloads.ApplicationWorkload;
+
+/**
+ * All trials that a search can make of one build. Each trial leaves most settings, features and
+ * faults out, because one of them can hide the bug of another (Groce et al., "Swarm Testing",
+ * 2012). A seed gives the same trial on every machine. Immutable.
+ */
+public final class TrialSpace {
+  /** The rounds decide the length; this only decides how long the load runs before them. */
+  private static final Duration TIME = Duration.ofSeconds(16);
+
+  private static final int MAX_ATTEMPTS = 100;
+
+  /** Settings that changed code reads, of which a trial has so many on average, or half of all. */
+  private static final double CHANGED_SETTINGS = 6;
+
+  private final String system;
+  private final List<Setting> settings;
+  private final CodeChanges changes;
+  private final SpaceLimits limits;
+
+  /**
+   * The part of the space that the user asks for.
+   *
+   * @param topologies empty for all that the system has
+   * @param properties that every trial has
+   */
+  public record SpaceLimits(List<Topology> topologies, Map<String, String> properties) {
+    public static final SpaceLimits NONE = new SpaceLimits(List.of(), Map.of());
+  }
+
+  TrialSpace(String system, List<Setting> settings, CodeChanges changes, SpaceLimits limits) {
+    this.system = system;
+    this.settings = List.copyOf(settings);
+    this.changes = changes;
+    this.limits = limits;
+  }
+
+  /**
+   * Reads the space from the classes of a build.
+   *
+   * @param baseline its difference to the build weights the draw; null for none
+   * @throws ImpossibleException if the simulation cannot run a build
+   */
+  public static TrialSpace of(
+      String system,
+      SystemUnderTest build,
+      @Nullable SystemUnderTest baseline,
+      SpaceLimits limits) {
+    BuildClasses classes = BuildClasses.of(build);
+    CodeChanges changes =
+        baseline == null
+            ? CodeChanges.NONE
+            : CodeChanges.between(classes, BuildClasses.of(baseline));
+    return new TrialSpace(system, BuildSettings.of(classes), changes, limits);
+  }
+
+  /** Returns the settings that a trial may set, by name. */
+  public List<Setting> settings() {
+    return settings;
+  }
+
+  public CodeChanges changes() {
+    return changes;
+  }
+
+  /** Returns the switches that changed code reads, and that none of some trials sets, by name. */
+  public List<String> unsetSwitches(Set<String> set) {
+    return settings.stream()
+        .filter(Setting::isSwitch)
+        .map(Setting::name)
+        .filter(name -> changes.read().contains(name) && !set.contains(name))
+        .toList();
+  }
+
+  /**
+   * Returns a trial that can be planned.
+   *
+   * @param number of the trial among those of the seed
+   * @throws OrdealException if the limits leave no such trial
+   */
+  public RunSpec draw(long seed, int number) {
+    SeededRandom trial = new SeededRandom(seed).split("trial " + number);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return draw(trial.split("attempt " + attempt));
+      } catch (OrdealException impossible) {
+        if (attempt == MAX_ATTEMPTS) {
+          throw impossible;
+        }
+      }
+    }
+  }
+
+  /** Each part has a stream of its own, so that a new setting of the build changes no fault. */
+  private RunSpec draw(SeededRandom random) {
+    RunSpec bare =
+        RunSpec.of("durability")
+            .withSystem(system)
+            .withSeed(random.between(1, 1L << 30))
+            .withCluster(cluster(random.split("cluster")))
+            .withLoad(load(random.split("load")));
+    RunPlan plan = Testbed.plan(bare);
+    Map<String, String> properties = new TreeMap<>(drawSettings(plan, random.split("settings")));
+    if (Collections.disjoint(properties.keySet(), bare.cluster().topology().hardened().keySet())
+        && random.nextInt(4) > 0) {
+      // Without these, a fail-over may lose messages, and so hide a bug that loses some.
+      properties.putAll(bare.cluster().topology().hardened());
+    }
+    properties.putAll(limits.properties);
+    RunSpec calm = withProperties(bare, properties);
+    var _ = Testbed.plan(calm);
+    FaultScript script = new FaultDraw(calm, changes.methods(), random.split("faults")).script();
+    RunSpec run = calm.withFaults(FaultSpec.of(script, calm.faults().recovery(), Pace.EAGER));
+    tinyFiles(Testbed.plan(run), random.split("files")).forEach(properties::putIfAbsent);
+    RunSpec whole = withProperties(run, properties);
+    var _ = Testbed.plan(whole);
+    return whole;
+  }
+
+  private static RunSpec withProperties(RunSpec run, Map<String, String> properties) {
+    return run.withCluster(run.cluster().withProperties(properties));
+  }
+
+  /** Small clusters are the most frequent, since each node costs processor time. */
+  private Servers cluster(SeededRandom random) {
+    List<Topology> usual =
+        List.of(
+            Topology.SINGLE,
+            Topology.SINGLE,
+            Topology.SINGLE,
+            Topology.DLEDGER,
+            Topology.DLEDGER,
+            Topology.CONTROLLER,
+            Topology.CONTROLLER,
+            Topology.SYNC_MASTER,
+            Topology.ASYNC_MASTER);
+    Topology topology = random.pick(limits.topologies.isEmpty() ? usual : limits.topologies);
+    Integer nodes = topology == Topology.CONTROLLER && random.nextBoolean() ? 2 : null;
+    return Servers.of(topology, random.nextInt(3) == 0 ? Flush.ASYNC : Flush.SYNC)
+        .withRuntime(Servers.SIMULATION)
+        .withNodes(nodes)
+        .withGroups(random.nextInt(8) == 0 ? 2 : 1)
+        .withNameServers(random.nextInt(4) == 0 ? 3 : 1)
+        .withProperties(limits.properties);
+  }
+
+  private static LoadSpec load(SeededRandom random) {
+    boolean application = random.nextBoolean();
+    List<Feature> all =
+        Stream.of(Feature.values())
+            .filter(feature -> feature != Feature.SENDS && feature != Feature.BACKLOG)
+            .toList();
+    List<Feature> features = random.shuffled(all).subList(0, random.pick(List.of(1, 2, 2, 3, 6)));
+    String labels = String.join(",", features.stream().sorted().map(Feature::label).toList());
+    Integer bytes =
+        application || random.nextBoolean() ? null : random.pick(List.of(64, 1_000, 4_096, 15_000));
+    Integer queues = random.nextBoolean() ? null : random.pick(List.of(1, 2, 8));
+    return new LoadSpec(
+        application ? ApplicationWorkload.NAME : "durability",
+        TIME,
+        random.pick(List.of(20, 20, 50)),
+        null,
+        new LoadShape(null, queues, bytes, application ? labels : null),
+        false,
+        null,
+        null);
+  }
+
+  private Map<String, String> drawSettings(RunPlan plan, SeededRandom random) {
+    double density = random.pick(List.of(0.0, 0.02, 0.05, 0.15));
+    boolean aimed = random.nextInt(4) > 0;
+    double ofRead = share(changes.read());
+    double ofNear = share(changes.near());
+    Servers cluster = plan.request().cluster();
+    Map<String, String> drawn = new TreeMap<>();
+    for (Setting setting : settings) {
+      SeededRandom own = random.split(setting.name());
+      double chance = setting.isSwitch() ? density : density / 4;
+      if (aimed && changes.read().contains(setting.name())) {
+        chance = Math.max(chance, setting.isSwitch() ? ofRead : ofRead / 2);
+      } else if (aimed && changes.near().contains(setting.name())) {
+        chance = Math.max(chance, setting.isSwitch() ? ofNear : ofNear / 4);
+      }
+      String value = own.pick(setting.values());
+      if (own.nextDouble() < chance
+          && GivenProperties.refusal(
+                  setting.name(),
+                  value,
+                  cluster.topology(),
+                  cluster.flush(),
+                  plan.workload().brokerProperties(),
+                  TIME)
+              .isEmpty()) {
+        drawn.put(setting.name(), value);
+      }
+    }
+    return drawn;
+  }
+
+  private double share(Set<String> names) {
+    long switches =
+        settings.stream().filter(one -> one.isSwitch() && names.contains(one.name())).count();
+    return Math.min(0.5, CHANGED_SETTINGS / Math.max(1, switches));
+  }
+
+  /**
+   * Returns files that roll all the time. One trial in three has none, so that the plan gives it an
+   * old store whose files expire.
+   */
+  private static Map<String, String> tinyFiles(RunPlan plan, SeededRandom random) {
+    if (random.nextInt(3) == 0) {
+      return Map.of();
+    }
+    Map<String, String> files = new TreeMap<>();
+    // The first alternative is the smallest store whose recovery is that of a large one.
+    plan.traits().storeChoices().forEach(choice -> files.putAll(choice.alternatives().getFirst()));
+    boolean large = plan.workload().name().equals(ApplicationWorkload.NAME);
+    int kibibytes = random.pick(large ? List.of(256, 1024) : List.of(64, 128, 256));
+    files.put(HarnessSetting.COMMIT_LOG_FILES.key(), String.valueOf(kibibytes << 10));
+    // Recovery reads only the last files of a queue, which must hold all that is unsynced.
+    if (plan.schedule().faults().stream().noneMatch(fault -> fault.traits().destroys())) {
+      files.put("mappedFileSizeConsumeQueue", String.valueOf(20 * random.pick(List.of(16, 100))));
+    }
+    return files;
+  }
+}

@@ -1,0 +1,356 @@
+package org.ordeal.suite.search;
+
+import com.google.common.base.Stopwatch;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.gate.Attribution;
+import org.ordeal.gate.BuildComparison;
+import org.ordeal.gate.Harm;
+import org.ordeal.gate.Occurrence;
+import org.ordeal.gate.Samples;
+import org.ordeal.gate.Symptom;
+import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.gate.TryResult;
+import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.suite.Campaign;
+import org.ordeal.suite.Footprint;
+import org.ordeal.suite.Job;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.TrialSpace;
+import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.release.DefectLabels;
+import org.ordeal.suite.search.SearchState.SearchEffort;
+import org.ordeal.suite.search.SearchStore.TryMaker;
+import org.ordeal.suite.search.SymptomRow.SymptomKey;
+import org.ordeal.suite.search.SymptomRow.SymptomWitness;
+import org.ordeal.suite.trial.JudgedRun;
+import org.ordeal.suite.trial.JudgedRuns;
+import org.ordeal.suite.trial.Scenario.TryOrder;
+import org.ordeal.suite.trial.SearchScenario;
+
+/**
+ * One call of a search: it gives drawn trials to the executor, compares their symptoms with the
+ * baseline, and spends up to half of its time on shrinking. Thread-safe.
+ */
+public final class Search implements AutoCloseable {
+  private static final Set<Harm> REPORTED = EnumSet.of(Harm.PLAIN_LOSS, Harm.VIOLATION, Harm.GAP);
+
+  /** Is told of the progress, by the threads of the trials. */
+  public interface SearchListener {
+    /** Takes the state after each trial, with the rows that are new in it. */
+    void trialEnded(SearchState state, List<SymptomRow> news);
+  }
+
+  private final SearchRequest request;
+  private final IntFunction<RunSpec> trials;
+  private final Testbed testbed;
+  private final SearchStore store;
+
+  // Guarded by this.
+  private SearchState state;
+  private final Set<Integer> begun = new HashSet<>();
+  private final Map<Integer, Map<SymptomKey, SymptomWitness>> uncompared = new TreeMap<>();
+
+  /** Counts those that have ended, so that only one runs at a time. */
+  private int shrinkJobs;
+
+  Search(
+      SearchRequest request,
+      IntFunction<RunSpec> trials,
+      Testbed testbed,
+      Path in,
+      TryMaker maker) {
+    this.request = request;
+    this.trials = trials;
+    this.testbed = testbed;
+    this.store = new SearchStore(in.resolve(request.id()), maker, request.harness());
+    try {
+      this.state = store.load();
+    } catch (RuntimeException unreadable) {
+      store.close();
+      throw unreadable;
+    }
+  }
+
+  /**
+   * Begins or continues a search in a directory of its own below another.
+   *
+   * @param command the command line, which each run records
+   * @throws EnvironmentException if the directory cannot be written, or is in use
+   */
+  public static Search open(
+      SearchRequest request, TrialSpace space, Testbed testbed, Path in, List<String> command) {
+    TryMaker maker =
+        (scenario, system, id, folder) -> {
+          var order = new TryOrder(system, id.seed(), 0, new Invocation(command, folder), _ -> {});
+          Path run = scenario.execute(testbed, order).toRealPath();
+          return scenario.read(id.in(run), new JudgedRuns(JudgedRun::of));
+        };
+    return new Search(request, number -> space.draw(request.seed(), number), testbed, in, maker);
+  }
+
+  public Path directory() {
+    return store.directory();
+  }
+
+  /** Returns the results so far, with the symptoms whose comparison is not finished. */
+  public synchronized SearchState state() {
+    SearchState all = state;
+    for (Map<SymptomKey, SymptomWitness> symptoms : uncompared.values()) {
+      all = all.seen(symptoms);
+    }
+    return all;
+  }
+
+  /**
+   * Searches until the budget is used up.
+   *
+   * @throws InterruptedException if the user asked to stop; {@link #state} has the results so far
+   */
+  public void run(SearchBudget budget, SearchListener listener) throws InterruptedException {
+    var _ = new Campaign<Boolean>(testbed).run(_ -> jobs(budget, listener));
+    testbed.stopIfAsked();
+  }
+
+  private synchronized List<Job<Boolean>> jobs(SearchBudget budget, SearchListener listener) {
+    if (!budget.hasTime()) {
+      return List.of();
+    }
+    List<Job<Boolean>> jobs = new ArrayList<>();
+    state.rows().stream()
+        .filter(row -> !row.shrunk() && row.key().attribution() != Attribution.INHERITED)
+        .filter(_ -> budget.shrinks() && mayShrink(budget, 0))
+        .findFirst()
+        .ifPresent(row -> jobs.add(job("shrink", shrinkJobs, () -> shrink(row.key(), budget))));
+    openTrials(budget)
+        .limit(testbed.atOnce(Footprint.PROCESSOR) * 2L)
+        .forEach(number -> jobs.add(job("trial", number, () -> trial(number, budget, listener))));
+    return jobs;
+  }
+
+  private static Job<Boolean> job(String kind, int number, Job.Interruptible<Boolean> work) {
+    return new Job<>(number, "", kind, Footprint.PROCESSOR, work);
+  }
+
+  private IntStream openTrials(SearchBudget budget) {
+    return IntStream.range(state.next(), budget.trials())
+        .filter(request.shard()::has)
+        .filter(number -> !state.ahead().contains(number) && !begun.contains(number));
+  }
+
+  private synchronized boolean mayShrink(SearchBudget budget, long unlistedMillis) {
+    SearchEffort effort = state.effort();
+    return effort.shrinkMillis() + unlistedMillis <= effort.trialMillis()
+        || openTrials(budget).findAny().isEmpty();
+  }
+
+  /** Returns whether the trial is done; the next call repeats a trial that is not. */
+  private boolean trial(int number, SearchBudget budget, SearchListener listener)
+      throws InterruptedException {
+    Stopwatch watch = Stopwatch.createStarted();
+    synchronized (this) {
+      begun.add(number);
+    }
+    RunSpec spec = trials.apply(number);
+    SearchScenario scenario = SearchScenario.of(spec);
+    TryResult result = store.make(request.build(), scenario, 0);
+    Map<SymptomKey, SymptomWitness> symptoms = symptoms(number, spec, result, _ -> null);
+    BuildName baseline = request.baseline();
+    if (baseline != null && !symptoms.isEmpty()) {
+      synchronized (this) {
+        uncompared.put(number, symptoms(number, spec, result, _ -> Attribution.NEEDS_TRIALS));
+      }
+      // The budget of false alarms is shared with all trials before this one.
+      var comparison = new BuildComparison((number + 1) * symptoms.size());
+      Map<Symptom, Attribution> answers = compare(scenario, result, baseline, comparison, budget);
+      if (answers.containsValue(Attribution.NEEDS_TRIALS)) {
+        return false;
+      }
+      symptoms = symptoms(number, spec, result, answers::get);
+    }
+    long faults = result.faults().size() - 1L;
+    long acknowledged = result.faults().getFirst().acknowledged();
+    synchronized (this) {
+      List<SymptomKey> fresh =
+          symptoms.keySet().stream().filter(key -> state.row(key).isEmpty()).toList();
+      uncompared.remove(number);
+      begun.remove(number);
+      update(
+          state
+              .done(number, request.shard(), spec)
+              .plus(new SearchEffort(1, faults, acknowledged, watch.elapsed().toMillis(), 0))
+              .seen(symptoms),
+          result.id().directory());
+      listener.trialEnded(state, fresh.stream().flatMap(key -> state.row(key).stream()).toList());
+    }
+    return true;
+  }
+
+  private Map<SymptomKey, SymptomWitness> symptoms(
+      int trial, RunSpec spec, TryResult result, Function<Symptom, @Nullable Attribution> answer) {
+    Map<SymptomKey, SymptomWitness> symptoms = new LinkedHashMap<>();
+    String run = result.id().directory();
+    for (Occurrence one : reported(result)) {
+      List<String> known = DefectLabels.of(directory().resolve(run), one.symptom());
+      symptoms.put(
+          new SymptomKey(
+              spec.cluster().topology(), one.symptom(), answer.apply(one.symptom()), known),
+          new SymptomWitness(trial, spec, run, one.example()));
+    }
+    return symptoms;
+  }
+
+  private static List<Occurrence> reported(TryResult result) {
+    return result.occurrences().stream()
+        .filter(one -> REPORTED.contains(one.symptom().harm()))
+        .toList();
+  }
+
+  /** Repeats a trial with other seeds on both builds, until each symptom has its answer. */
+  private Map<Symptom, Attribution> compare(
+      SearchScenario scenario,
+      TryResult first,
+      BuildName baseline,
+      BuildComparison comparison,
+      SearchBudget budget)
+      throws InterruptedException {
+    List<TryResult> own = new ArrayList<>(List.of(first));
+    List<TryResult> earlier = new ArrayList<>();
+    Map<Symptom, Attribution> answers = new HashMap<>();
+    for (Symptom symptom : reported(first).stream().map(Occurrence::symptom).toList()) {
+      Attribution answer;
+      while ((answer =
+                  comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom), 0))
+              == Attribution.NEEDS_TRIALS
+          && budget.hasTime()) {
+        if (BuildComparison.nextTurn(Samples.of(own, symptom), Samples.of(earlier, symptom))
+            == BuildRole.BASELINE) {
+          earlier.add(sample(baseline, scenario, earlier.size()));
+        } else {
+          own.add(sample(request.build(), scenario, own.size()));
+        }
+      }
+      answers.put(symptom, answer);
+    }
+    return answers;
+  }
+
+  private TryResult sample(BuildName build, SearchScenario scenario, int number)
+      throws InterruptedException {
+    Optional<TryResult> known = store.recall(build, scenario, number);
+    if (known.isPresent()) {
+      return known.get();
+    }
+    TryResult result = store.make(build, scenario, number);
+    store.discard(result.id().directory());
+    return result;
+  }
+
+  /**
+   * Shrinks the witness of a row for as long as the share of time allows, and at least by a try.
+   */
+  private boolean shrink(SymptomKey key, SearchBudget budget) throws InterruptedException {
+    RunSpec failing;
+    synchronized (this) {
+      failing = state.row(key).orElseThrow().witness().spec();
+    }
+    AtomicLong spentMillis = new AtomicLong();
+    Shrinker shrinker =
+        new Shrinker(
+            failing,
+            request.limits().properties().keySet(),
+            smaller -> {
+              Stopwatch watch = Stopwatch.createStarted();
+              boolean known = isKnownToPass(key, smaller);
+              boolean fails = !known && adoptIfFailing(key, smaller);
+              spentMillis.addAndGet(known ? 0 : watch.elapsed().toMillis() + 1);
+              return fails;
+            },
+            () ->
+                budget.hasTime()
+                    && (spentMillis.get() == 0 || mayShrink(budget, spentMillis.get())));
+    boolean finished = shrinker.shrink();
+    synchronized (this) {
+      SymptomWitness witness = state.row(key).orElseThrow().witness();
+      SearchState after = state.plus(new SearchEffort(0, 0, 0, 0, spentMillis.get()));
+      // Symptoms that have followed this one through all steps have their cause in the same parts.
+      for (SymptomRow row : finished ? state.rows() : List.<SymptomRow>of()) {
+        if (row.witness().directory().equals(witness.directory())) {
+          after = after.with(new SymptomRow(row.key(), row.trials(), row.witness(), true));
+        }
+      }
+      update(after, witness.directory());
+      shrinkJobs++;
+    }
+    return finished;
+  }
+
+  private boolean isKnownToPass(SymptomKey key, RunSpec smaller) {
+    try {
+      var _ = Testbed.plan(smaller);
+    } catch (OrdealException impossible) {
+      return true;
+    }
+    return store
+        .recall(request.build(), SearchScenario.of(smaller), 0)
+        .filter(
+            old -> old.occurrences().stream().noneMatch(one -> one.symptom().equals(key.symptom())))
+        .isPresent();
+  }
+
+  /** Runs a smaller trial. If it shows a symptom, it replaces the witness wherever it can. */
+  private boolean adoptIfFailing(SymptomKey key, RunSpec smaller) throws InterruptedException {
+    TryResult result = store.make(request.build(), SearchScenario.of(smaller), 0);
+    synchronized (this) {
+      SymptomWitness old = state.row(key).orElseThrow().witness();
+      Map<SymptomKey, SymptomWitness> shown =
+          symptoms(old.trial(), smaller, result, _ -> key.attribution());
+      boolean fails = shown.containsKey(key);
+      SearchState after = state;
+      for (SymptomRow row : fails ? state.rows() : List.<SymptomRow>of()) {
+        SymptomWitness better = shown.get(row.key());
+        if (better != null && row.witness().directory().equals(old.directory())) {
+          after = after.with(new SymptomRow(row.key(), row.trials(), better, false));
+        }
+      }
+      // The same symptom with the label of another defect is no failure of this row.
+      store.remember(
+          request.build(), fails ? result : TryResult.empty(result.id(), result.state(), ""));
+      update(after, result.id().directory());
+      return fails;
+    }
+  }
+
+  /**
+   * Stores a state, and then deletes the runs that it does not need, of these and an older state.
+   */
+  private synchronized void update(SearchState next, String newRun) {
+    Set<String> needless = new HashSet<>(state.witnesses());
+    needless.add(newRun);
+    needless.removeAll(next.witnesses());
+    state = next;
+    store.save(next);
+    needless.forEach(store::discard);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

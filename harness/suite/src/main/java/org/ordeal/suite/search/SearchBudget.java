@@ -1,0 +1,16 @@
+package org.ordeal.suite.search;
+
+import java.time.Instant;
+
+/**
+ * The end of one call of a search. Tries that have begun are finished.
+ *
+ * @param deadline after which no try begins
+ * @param trials the number of the first trial that is not made
+ * @param shrinks whether failures are shrunk
+ */
+public record SearchBudget(Instant deadline, int trials, boolean shrinks) {
+  boolean hasTime() {
+    return Instant.now().isBefore(deadline);
+  }
+}

@@ -1,0 +1,80 @@
+package org.ordeal.suite.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Schedule.Precondition;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.run.FaultScript;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.run.ScriptStep;
+
+/** Tells a trial in a few sentences: the cluster, its settings, the load, and each round. */
+public final class Story {
+  private Story() {}
+
+  public static List<String> of(RunSpec run) {
+    List<String> lines = new ArrayList<>();
+    Servers cluster = run.cluster();
+    lines.add(
+        "Start %s of %s with %s: %s."
+            .formatted(
+                cluster.groups() == 1 ? "a group" : cluster.groups() + " groups",
+                cluster.groupSize() == 1 ? "one broker" : cluster.groupSize() + " brokers",
+                cluster.flush().property(),
+                "topology " + cluster.topology()));
+    if (!cluster.properties().isEmpty()) {
+      lines.add(
+          new TreeMap<>(Secrets.hidden(cluster.properties()))
+              .entrySet().stream()
+                  .map(Object::toString)
+                  .collect(Collectors.joining(", ", "Set ", ".")));
+    }
+    LoadShape shape = run.load().shape();
+    lines.add(
+        "Send %d messages a second%s%s."
+            .formatted(
+                run.load().rate(),
+                shape.messageBytes() == null
+                    ? ""
+                    : ", of %d bytes each".formatted(shape.messageBytes()),
+                shape.features() == null
+                    ? ""
+                    : ", and use " + shape.features().replace(",", ", ")));
+    FaultScript script = run.faults().script();
+    if (script == null) {
+      lines.add("Inject no fault.");
+      return lines;
+    }
+    String opening = "Inject ";
+    for (List<ScriptStep> round : script.rounds()) {
+      StringBuilder sentence = new StringBuilder(opening).append(step(round.getFirst()));
+      round.stream().skip(1).forEach(next -> sentence.append(moment(next)).append(step(next)));
+      lines.add(sentence + ".");
+      opening = "After the recovery, inject ";
+    }
+    return lines;
+  }
+
+  private static String moment(ScriptStep step) {
+    String delay = step.delayMillis().equals("0") ? "as" : time(step.delayMillis()) + " after";
+    return "; %s that %s, ".formatted(delay, step.after() == Event.HEALED ? "ends" : "begins");
+  }
+
+  private static String step(ScriptStep step) {
+    String length = step.durationMillis().equals("0") ? "" : " for " + time(step.durationMillis());
+    List<String> states = step.preconditions().stream().map(Precondition::describe).toList();
+    return step.fault()
+        + length
+        + (step.until() == null ? "" : " and until a fail-over")
+        + (states.isEmpty() ? "" : " (with %s)".formatted(String.join(" and ", states)));
+  }
+
+  private static String time(String millis) {
+    return millis.matches("\\d+") ? millis + " ms" : "the time '%s'".formatted(millis);
+  }
+}

@@ -1,0 +1,122 @@
+package org.ordeal.suite.trial;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ordeal.gate.FaultTrials;
+import org.ordeal.gate.Harm;
+import org.ordeal.gate.LossPlace;
+import org.ordeal.gate.Occurrence;
+import org.ordeal.gate.Symptom;
+import org.ordeal.gate.TrialKind.Repetition;
+import org.ordeal.gate.TryResult;
+import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.Results;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.suite.Footprint;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.trial.Scenario.TryOrder;
+
+/**
+ * Simulated runs of one specification that a search has drawn.
+ *
+ * <p>Nobody has promised that each drawn fault finds something to act on, so a run counts as a
+ * trial even if one did not. A run that breaks off has a symptom instead of being repeated: a build
+ * that does not start with some switch would break off every time, and only its baseline tells
+ * whether that is news.
+ */
+public record SearchScenario(RunScenario run) implements Scenario {
+  public static SearchScenario of(RunSpec spec) {
+    return new SearchScenario(RunScenario.given(spec));
+  }
+
+  @Override
+  public String id() {
+    return Documents.digest(List.of("search", run.id())).substring(0, 16);
+  }
+
+  @Override
+  public String cluster() {
+    return run.cluster();
+  }
+
+  @Override
+  public Repetition repetition() {
+    return run.repetition();
+  }
+
+  @Override
+  public Map<String, Scenario> shorter() {
+    return Map.of();
+  }
+
+  @Override
+  public long seed(String buildDigest, int number) {
+    return run.seed(buildDigest, number);
+  }
+
+  @Override
+  public String describe() {
+    return run.describe() + ", drawn by a search";
+  }
+
+  @Override
+  public Duration expectedTime() {
+    return run.expectedTime();
+  }
+
+  @Override
+  public boolean needsFaultDisks() {
+    return false;
+  }
+
+  @Override
+  public Footprint footprint() {
+    return run.footprint();
+  }
+
+  /** A run that the user has cut short leaves nothing, so that it cannot pass for a symptom. */
+  @Override
+  public Path execute(Testbed testbed, TryOrder order) throws IOException, InterruptedException {
+    Path directory = run.execute(testbed, order);
+    if (testbed.interrupted()
+        && InconclusiveReason.byMachine(new RunDirectory(directory).readResults().inconclusive())) {
+      var _ = FileTree.empty(order.invocation().store());
+      testbed.stopIfAsked();
+    }
+    return directory;
+  }
+
+  /** Beside the trial as a whole, the result lists each fault that took effect. */
+  @Override
+  public TryResult read(TryId id, JudgedRuns runs) {
+    TryResult plain = run.read(id, runs);
+    if (plain.state() == TryState.DAMAGED) {
+      return plain;
+    }
+    Results results = runs.of(Path.of(id.directory())).results();
+    List<Occurrence> occurrences = new ArrayList<>(plain.occurrences());
+    if (plain.state() == TryState.ABORTED) {
+      String anomaly = InconclusiveReason.Kind.HARNESS.label();
+      Symptom brokeOff = new Symptom(RunScenario.ANY_FAULT, anomaly, "", LossPlace.NONE, Harm.GAP);
+      occurrences.add(new Occurrence(brokeOff, 1, plain.problem()));
+    }
+    List<FaultTrials> trials = new ArrayList<>();
+    trials.add(
+        FaultTrials.of(RunScenario.ANY_FAULT, results.messages().acknowledged(), Optional.empty()));
+    results.faults().stream()
+        .filter(FaultRecord::tookEffect)
+        .forEach(fault -> trials.add(FaultTrials.of(fault.fault(), 0, Optional.empty())));
+    return new TryResult(id, TryState.COMPLETE, "", plain.history(), trials, occurrences);
+  }
+}

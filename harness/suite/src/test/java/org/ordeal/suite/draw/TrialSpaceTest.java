@@ -1,0 +1,131 @@
+package org.ordeal.suite.draw;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.ScriptStep;
+import org.ordeal.model.store.Documents;
+import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
+
+class TrialSpaceTest {
+  private static final String APACHE = "rocketmq:5.5.1";
+  private static final List<Setting> SETTINGS =
+      List.of(
+          new Setting("enableAcceleratedRecovery", true, List.of("true")),
+          new Setting("enableSlaveActingMaster", true, List.of("true")),
+          new Setting("writeWithoutMmap", true, List.of("true")));
+
+  @TempDir private Path directory;
+
+  private static List<RunSpec> draw(TrialSpace space, int count) {
+    return IntStream.range(0, count).mapToObj(number -> space.draw(1, number)).toList();
+  }
+
+  private static TrialSpace space(CodeChanges changes) {
+    return new TrialSpace(APACHE, SETTINGS, changes, SpaceLimits.NONE);
+  }
+
+  private static long setting(List<RunSpec> trials, String name) {
+    return trials.stream().filter(run -> run.cluster().properties().containsKey(name)).count();
+  }
+
+  @Test
+  void shouldReadSettingsFromTheClassesAndLeaveOutThoseThatGiveUpAGuarantee() throws IOException {
+    assertThat(BuildSettings.of(Builds.with("1", directory)))
+        .containsExactly(
+            new Setting("batch", false, List.of("16", "64")),
+            new Setting("flushInterval", false, List.of("500", "200")),
+            new Setting("nearSwitch", true, List.of("true")),
+            new Setting("newSwitch", true, List.of("true")),
+            new Setting("onByDefault", true, List.of("false")),
+            new Setting("sendThreadPoolNums", false, List.of("1", "2")),
+            new Setting("storeType", true, List.of("defaultRocksDB")));
+  }
+
+  @Test
+  void shouldFindTheSettingsBehindWhichCodeHasChanged() throws IOException {
+    BuildClasses baseline = Builds.with("1", directory);
+    // The new lambda and constant move those of the method that has not changed.
+    BuildClasses fork = Builds.with("((Runnable) () -> {}).hashCode() + 100_000", directory);
+
+    CodeChanges changes = CodeChanges.between(fork, baseline);
+
+    assertThat(changes.methods())
+        .contains("CommitLog.recover")
+        .noneMatch(one -> one.contains("flush"));
+    assertThat(changes.read()).containsExactlyInAnyOrder("newSwitch", "storeType");
+    assertThat(changes.near()).containsExactly("nearSwitch");
+    assertThat(CodeChanges.between(baseline, baseline)).isEqualTo(CodeChanges.NONE);
+    assertThat(
+            new TrialSpace(APACHE, BuildSettings.of(fork), changes, SpaceLimits.NONE)
+                .unsetSwitches(Set.of("storeType")))
+        .containsExactly("newSwitch");
+  }
+
+  @Test
+  void shouldDrawTheSameTrialForASeedAndANumber() {
+    RunSpec trial = space(CodeChanges.NONE).draw(7, 3);
+
+    assertThat(space(CodeChanges.NONE).draw(7, 3)).isEqualTo(trial);
+    assertThat(space(CodeChanges.NONE).draw(7, 4)).isNotEqualTo(trial);
+    assertThat(space(CodeChanges.NONE).draw(8, 3)).isNotEqualTo(trial);
+    assertThat(Documents.strict("trial", Documents.text(trial), RunSpec.class)).isEqualTo(trial);
+  }
+
+  @Test
+  void shouldReachEveryPartOfTheSpaceAndChangedSwitchesMoreOften() {
+    var changes = new CodeChanges(List.of(), Set.of("enableAcceleratedRecovery"), Set.of());
+    List<RunSpec> trials = draw(space(changes), 60);
+    List<List<ScriptStep>> rounds =
+        trials.stream()
+            .flatMap(run -> Objects.requireNonNull(run.faults().script()).rounds().stream())
+            .toList();
+
+    assertThat(trials).extracting(run -> run.cluster().topology()).contains(Topology.values());
+    assertThat(trials).extracting(run -> run.cluster().groups()).contains(1, 2);
+    assertThat(trials)
+        .extracting(run -> run.load().workload())
+        .contains("application", "durability");
+    assertThat(trials).allMatch(run -> run.cluster().simulated());
+    assertThat(rounds.stream().flatMap(round -> round.stream().skip(1)).map(ScriptStep::after))
+        .contains(Event.ACTIVE, Event.HEALED);
+    assertThat(rounds.stream().flatMap(List::stream).map(step -> step.request().fault()))
+        .contains("kill", "restart", "power-loss", "partition", "clock", "disk-error")
+        .doesNotContain("bit-flip", "hold-syncs", "upgrade");
+    assertThat(setting(trials, "mappedFileSizeCommitLog")).isBetween(20L, 55L);
+    assertThat(setting(trials, "enableSlaveActingMaster")).isZero();
+    assertThat(setting(trials, "enableAcceleratedRecovery"))
+        .isGreaterThan(2 * setting(trials, "writeWithoutMmap"));
+  }
+
+  @Test
+  void shouldKeepToTheLimitsOfTheUser() {
+    var limits = new SpaceLimits(List.of(Topology.DLEDGER), Map.of("writeWithoutMmap", "false"));
+
+    assertThat(draw(new TrialSpace(APACHE, SETTINGS, CodeChanges.NONE, limits), 5))
+        .allMatch(run -> run.cluster().topology() == Topology.DLEDGER)
+        .allMatch(run -> "false".equals(run.cluster().properties().get("writeWithoutMmap")));
+  }
+
+  @Test
+  void shouldSayWhyLimitsLeaveNoTrial() {
+    var limits = new SpaceLimits(List.of(), Map.of("listenPort", "1"));
+
+    assertThatThrownBy(() -> new TrialSpace(APACHE, SETTINGS, CodeChanges.NONE, limits).draw(1, 0))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("listenPort=1");
+  }
+}

@@ -1,0 +1,263 @@
+package org.ordeal.suite.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.gate.Attribution;
+import org.ordeal.gate.FaultTrials;
+import org.ordeal.gate.Harm;
+import org.ordeal.gate.LossPlace;
+import org.ordeal.gate.Occurrence;
+import org.ordeal.gate.Symptom;
+import org.ordeal.gate.TryResult;
+import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.FaultScript;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Pace;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.run.ScriptStep;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.suite.Shard;
+import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
+import org.ordeal.suite.ledger.StoredTry;
+import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.trial.RunScenario;
+import org.ordeal.suite.trial.SearchScenario;
+
+/** The clusters are replaced by a rule that says which trials lose a message. */
+class SearchTest {
+  private static final BuildName FORK = new BuildName("rocketmq:5.5.1", "fork");
+  private static final BuildName OLD = new BuildName("rocketmq:5.5.0", "old");
+  private static final Symptom LOST =
+      new Symptom(RunScenario.ANY_FAULT, "lost", "", LossPlace.NONE, Harm.PLAIN_LOSS);
+
+  @TempDir private Path store;
+
+  private final List<RunSpec> made = new CopyOnWriteArrayList<>();
+  private final Interruption interruption = new Interruption();
+  private BiPredicate<String, RunSpec> loses = (_, run) -> hasBug(run);
+  private @Nullable BuildName baseline;
+  private Shard shard = new Shard(1, 1);
+
+  /** The bug needs a switch, a feature and a restart. */
+  private static boolean hasBug(RunSpec run) {
+    FaultScript script = run.faults().script();
+    return run.cluster().properties().containsKey("writeWithoutMmap")
+        && String.valueOf(run.load().shape().features()).contains("fifo")
+        && script != null
+        && script.rounds().stream()
+            .flatMap(List::stream)
+            .anyMatch(step -> step.fault().startsWith("restart"));
+  }
+
+  private static ScriptStep step(String fault, Event after, int millis) {
+    return new ScriptStep(fault, List.of(), after, "0", "" + millis, null, List.of());
+  }
+
+  /** Every third trial has the bug. */
+  private static RunSpec trial(int number) {
+    Map<String, String> properties = new TreeMap<>();
+    List.of("appendAckAsync", "appendCkAsync", "enableBatchPush", "messageIndexSafe")
+        .forEach(name -> properties.put(name, "true"));
+    properties.put(number % 3 == 1 ? "writeWithoutMmap" : "useABSLock", "true");
+    var rounds =
+        List.of(
+            List.of(
+                step("kill:all", Event.ACTIVE, 500),
+                step("restart:all@clean_ms=9000", Event.HEALED, 0)),
+            List.of(step("pause:leader", Event.ACTIVE, 500)));
+    var shape = new LoadShape(null, 2, null, "transactions,fifo,push");
+    return RunSpec.of("application")
+        .withSystem(FORK.system())
+        .withSeed(1_000L * number + 1)
+        .withCluster(
+            Servers.of(Topology.SINGLE, Flush.SYNC)
+                .withRuntime(Servers.SIMULATION)
+                .withGroups(2)
+                .withProperties(properties))
+        .withLoad(
+            new LoadSpec("application", Duration.ofSeconds(16), 20, null, shape, false, null, null))
+        .withFaults(
+            FaultSpec.of(
+                new FaultScript(null, null, List.of(), rounds), Duration.ofMinutes(1), Pace.EAGER));
+  }
+
+  private TryResult make(SearchScenario scenario, String system, TryId id, Path folder)
+      throws IOException {
+    RunSpec run = scenario.run().spec().withSystem(system).withSeed(id.seed());
+    made.add(run);
+    Path directory = Files.createDirectory(folder.resolve("run"));
+    return new TryResult(
+        id.in(directory),
+        TryState.COMPLETE,
+        "",
+        "",
+        List.of(
+            FaultTrials.of(RunScenario.ANY_FAULT, 100, Optional.empty()),
+            FaultTrials.of("kill", 0, Optional.empty())),
+        loses.test(system, run) ? List.of(new Occurrence(LOST, 1, "1 is lost.")) : List.of());
+  }
+
+  private Search open() {
+    var request = new SearchRequest(FORK, baseline, 1, SpaceLimits.NONE, shard, "harness");
+    Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(3, 8_192);
+    return new Search(request, SearchTest::trial, testbed, store, this::make);
+  }
+
+  private SearchState search(int trials, boolean shrinks) throws InterruptedException {
+    try (Search search = open()) {
+      search.run(new SearchBudget(Instant.MAX, trials, shrinks), (_, _) -> {});
+      return search.state();
+    }
+  }
+
+  private List<Path> keptRuns() throws IOException {
+    try (Stream<Path> all = Files.walk(store)) {
+      return all.filter(path -> path.endsWith("run")).toList();
+    }
+  }
+
+  @Test
+  void shouldPassAndKeepNoRunIfNothingFails() throws Exception {
+    loses = (_, _) -> false;
+
+    SearchState state = search(9, true);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(state.effort().trials()).isEqualTo(9);
+    assertThat(state.effort().faults()).isEqualTo(9);
+    assertThat(keptRuns()).isEmpty();
+    assertThat(StoredTry.below(List.of(store))).as("what a gate reads").isEmpty();
+  }
+
+  @Test
+  void shouldGiveEqualSymptomsOneRowWithTheSmallestTrial() throws Exception {
+    SearchState state = search(9, true);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(state.rows()).hasSize(1).allMatch(row -> row.trials() == 3 && row.shrunk());
+    assertThat(Story.of(state.rows().getFirst().witness().spec()))
+        .containsExactly(
+            "Start a group of one broker with SYNC_FLUSH: topology single.",
+            "Set writeWithoutMmap=true.",
+            "Send 20 messages a second, and use fifo.",
+            "Inject restart:all.");
+    assertThat(keptRuns())
+        .singleElement()
+        .matches(run -> run.endsWith(state.rows().getFirst().witness().directory()));
+  }
+
+  @Test
+  void shouldContinueWithoutRepeatingATrialAndShrinkLater() throws Exception {
+    assertThat(search(4, false).rows()).singleElement().matches(row -> !row.shrunk());
+    SearchState state = search(6, false);
+
+    assertThat(made).hasSize(6).doesNotHaveDuplicates();
+    assertThat(state.rows()).singleElement().matches(row -> row.trials() == 2);
+    assertThat(search(6, true).rows()).singleElement().matches(SymptomRow::shrunk);
+    made.clear();
+    assertThat(search(6, true).verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(made).isEmpty();
+  }
+
+  @Test
+  void shouldShareTrialsAmongShards() throws Exception {
+    for (int number = 1; number <= 3; number++) {
+      shard = new Shard(number, 3);
+      assertThat(search(8, false).effort().trials()).isEqualTo(number == 3 ? 2 : 3);
+    }
+
+    assertThat(made).hasSize(8).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldNotPassWithoutATrial() throws Exception {
+    try (Search search = open()) {
+      search.run(new SearchBudget(Instant.MIN, 9, true), (_, _) -> {});
+
+      assertThat(search.state().verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+  }
+
+  @Test
+  void shouldNeitherFailNorShrinkForWhatTheBaselineHasToo() throws Exception {
+    baseline = OLD;
+
+    SearchState state = search(3, true);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(state.rows())
+        .singleElement()
+        .matches(row -> row.key().attribution() == Attribution.INHERITED);
+    assertThat(made).hasSize(4);
+  }
+
+  @Test
+  void shouldNotLetAnInheritedSymptomHideTheSameSymptomOfARegression() throws Exception {
+    baseline = OLD;
+    loses = (system, run) -> run.seed() < 1_000 || (system.equals(FORK.system()) && hasBug(run));
+
+    SearchState state = search(3, false);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(state.rows())
+        .extracting(row -> row.key().attribution())
+        .containsExactly(Attribution.REGRESSION, Attribution.INHERITED);
+    assertThat(keptRuns()).hasSize(2);
+  }
+
+  @Test
+  void shouldShowAnInterruptedComparisonAndFinishItLater() throws Exception {
+    baseline = OLD;
+    shard = new Shard(2, 3);
+    loses = (system, run) -> system.equals(FORK.system()) && hasBug(run);
+    var request = new SearchRequest(FORK, OLD, 1, SpaceLimits.NONE, shard, "harness");
+    SearchStore.TryMaker interrupted =
+        (scenario, system, id, folder) -> {
+          if (made.size() == 3) {
+            throw new InterruptedException();
+          }
+          return make(scenario, system, id, folder);
+        };
+    Testbed testbed = new Testbed(_ -> {}, interruption);
+    try (Search search = new Search(request, SearchTest::trial, testbed, store, interrupted)) {
+      assertThatThrownBy(() -> search.run(new SearchBudget(Instant.MAX, 3, false), (_, _) -> {}))
+          .isInstanceOf(InterruptedException.class);
+      assertThat(search.state().verdict()).isEqualTo(Verdict.UNKNOWN);
+      assertThat(search.state().rows()).hasSize(1);
+    }
+
+    SearchState state = search(3, false);
+
+    assertThat(state.rows())
+        .singleElement()
+        .matches(row -> row.trials() == 1 && row.key().attribution() == Attribution.REGRESSION);
+    assertThat(made.stream().filter(run -> run.system().equals(OLD.system())))
+        .doesNotHaveDuplicates();
+    assertThat(keptRuns()).hasSize(1);
+  }
+}
