@@ -8,6 +8,8 @@ public enum FaultRequirement {
   DISK_LINK("a fault disk under every broker, and a proxy before its storage"),
   CLOCK("a clock of its own for every node"),
   COMMANDS("broker groups that take commands"),
+  THREADS("control of single threads (--runtime simulation)"),
+  LOAD("a load that Ordeal makes"),
   UPGRADE("nodes that can change their version (--runtime process)");
 
   private final String text;

@@ -49,6 +49,17 @@ public interface TargetNode {
    */
   Throttle throttle(double share) throws FaultException, InterruptedException;
 
+  /**
+   * Waits in the background for one of its threads; see {@link FaultRequirement#THREADS}.
+   *
+   * @param within a method, as {@code Class.method}, that the thread must be in; empty for any
+   * @param seed chooses the place
+   */
+  default ThreadTrap trapThread(ThreadTrap.TrapEffect effect, String within, long seed)
+      throws FaultException {
+    throw new FaultException("The threads of %s are out of reach.".formatted(name()));
+  }
+
   /** Its wall clock; empty where it shares the machine's. */
   default Optional<WallClock> clock() {
     return Optional.empty();

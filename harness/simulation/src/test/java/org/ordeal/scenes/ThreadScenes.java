@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ordeal.simulation.kernel.ProcessClock;
 import org.ordeal.simulation.kernel.SimulatedProcess;
+import org.ordeal.simulation.kernel.Tripwire;
 
 /** Threads, clocks and processes. */
 public final class ThreadScenes {
@@ -146,6 +147,57 @@ public final class ThreadScenes {
     other.resume();
     Thread.sleep(500);
     return paused + " " + ticks.get();
+  }
+
+  /** Starts a process with two threads that count their rounds, and the errors that they meet. */
+  private static SimulatedProcess counting(
+      AtomicInteger inside, AtomicInteger outside, AtomicInteger errors) {
+    return Stage.start(
+        () -> {
+          new Thread(() -> repeat(() -> guarded(inside), errors)).start();
+          repeat(() -> outside.compareAndSet(outside.get(), outside.get() + 1), errors);
+        });
+  }
+
+  private static void guarded(AtomicInteger rounds) {
+    rounds.compareAndSet(rounds.get(), rounds.get() + 1);
+  }
+
+  private static void repeat(Runnable round, AtomicInteger errors) {
+    while (true) {
+      try {
+        Thread.sleep(200);
+        round.run();
+      } catch (OutOfMemoryError | InterruptedException failed) {
+        errors.incrementAndGet();
+      }
+    }
+  }
+
+  public static Object failAThread() throws InterruptedException {
+    AtomicInteger errors = new AtomicInteger();
+    SimulatedProcess other = counting(new AtomicInteger(), new AtomicInteger(), errors);
+    var nowhere = new Tripwire(other, Tripwire.TripEffect.ERROR, "ThreadScenes.unknown", 1);
+    Thread.sleep(5_000);
+    var wire = new Tripwire(other, Tripwire.TripEffect.ERROR, "ThreadScenes.guarded", 1);
+    Thread.sleep(5_000);
+    return "%s %s %s"
+        .formatted(
+            nowhere.tripped().isPresent(),
+            errors,
+            wire.tripped().orElseThrow().contains("at ThreadScenes.guarded"));
+  }
+
+  public static Object pauseAThread() throws InterruptedException {
+    AtomicInteger inside = new AtomicInteger();
+    AtomicInteger outside = new AtomicInteger();
+    SimulatedProcess other = counting(inside, outside, new AtomicInteger());
+    var wire = new Tripwire(other, Tripwire.TripEffect.PAUSE, "ThreadScenes.guarded", 1);
+    Thread.sleep(10_000);
+    String paused = (inside.get() <= 5) + " " + (outside.get() > 25);
+    wire.remove();
+    Thread.sleep(10_000);
+    return paused + " " + (inside.get() > 25);
   }
 
   public static Object shiftAClock() throws InterruptedException {

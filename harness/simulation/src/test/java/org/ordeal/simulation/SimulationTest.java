@@ -59,6 +59,8 @@ class SimulationTest {
       kill             | 137 []
       terminate        | 143 [hook]
       pause            | 2 3
+      failAThread      | false 1 true
+      pauseAThread     | true true true
       shiftAClock      | 3
       spinUntilATimer  | left
       spinAndThenWork  | true

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -29,6 +30,7 @@ import org.ordeal.cluster.simulation.host.SimulatedLog;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.ThreadTrap;
 import org.ordeal.faults.Throttle;
 import org.ordeal.faults.WallClock;
 import org.ordeal.history.NodeKind;
@@ -36,6 +38,7 @@ import org.ordeal.simulation.kernel.ProcessClock;
 import org.ordeal.simulation.kernel.ProcessSetup;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.SimulatedThread;
+import org.ordeal.simulation.kernel.Tripwire;
 
 /** A node whose program runs as a simulated process. Each action takes effect at once. */
 final class SimulatedNode extends ServerNode {
@@ -63,6 +66,18 @@ final class SimulatedNode extends ServerNode {
     @Override
     public long shiftedReadings() {
       return time.shiftedReadings();
+    }
+  }
+
+  private record SimulatedTrap(Tripwire wire) implements ThreadTrap {
+    @Override
+    public Optional<String> caught() {
+      return wire.tripped();
+    }
+
+    @Override
+    public void remove() {
+      wire.remove();
     }
   }
 
@@ -224,6 +239,21 @@ final class SimulatedNode extends ServerNode {
   @Override
   public Throttle throttle(double share) {
     return new SignalThrottle(name(), share, this::freeze, this::thawUnlessPaused);
+  }
+
+  @Override
+  public ThreadTrap trapThread(ThreadTrap.TrapEffect effect, String within, long seed)
+      throws FaultException {
+    SimulatedProcess living = living();
+    if (living == null) {
+      throw new FaultException("%s has no threads: %s.".formatted(name(), stateEvidence()));
+    }
+    Tripwire.TripEffect trip =
+        switch (effect) {
+          case ERROR -> Tripwire.TripEffect.ERROR;
+          case PAUSE -> Tripwire.TripEffect.PAUSE;
+        };
+    return new SimulatedTrap(new Tripwire(living, trip, within, seed));
   }
 
   @Override

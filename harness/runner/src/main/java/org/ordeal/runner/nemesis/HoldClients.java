@@ -53,6 +53,11 @@ public record HoldClients(RunPlan plan, Fleet fleet, List<String> groups, Consum
     ask(hold, new Request.DuringHold(millis));
   }
 
+  /** Pauses the load, and makes no request. */
+  void pause() throws InterruptedException {
+    fleet.hold(true);
+  }
+
   /** Resumes the load. */
   void after() throws InterruptedException {
     fleet.hold(false);

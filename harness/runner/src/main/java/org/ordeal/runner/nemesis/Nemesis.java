@@ -269,11 +269,15 @@ public final class Nemesis {
   private void carryOut(FaultAction action) throws InterruptedException {
     HoldClients clients =
         action.entry.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS) ? holdClients : null;
+    HoldClients idle = action.entry.traits().has(Trait.PAUSES_LOAD) ? holdClients : null;
     try {
       try {
         if (awaitStart(action)
             && awaitPreconditions(action)
             && (clients == null || clients.before(action))) {
+          if (idle != null) {
+            idle.pause();
+          }
           inject(action);
         }
       } finally {
@@ -294,6 +298,9 @@ public final class Nemesis {
       }
       if (clients != null && (action.stage != null || action.trouble != null)) {
         clients.after();
+      }
+      if (idle != null) {
+        idle.after();
       }
     } finally {
       action.finished = true;

@@ -117,7 +117,8 @@ public record FaultValidator(
         throw switch (need) {
           // The machine lacks it: nothing is quietly replaced by a milder fault.
           case DISK, DISK_LINK, CLOCK -> new EnvironmentException(message);
-          case PROCESS, NETWORK, COMMANDS, UPGRADE -> new ImpossibleException(message);
+          case PROCESS, NETWORK, COMMANDS, THREADS, LOAD, UPGRADE ->
+              new ImpossibleException(message);
         };
       }
     }

@@ -139,7 +139,8 @@ record MixedFaults(
    * Returns whether a fault is possible, and a correct system must survive it; any other would
    * waive the losses of a broken system. Full disks are left to the patterns, and a link to the
    * storage would slow down every round. Only brokers have work enough to miss their processor, and
-   * a NameServer may never read its wall clock.
+   * a NameServer may never read its wall clock. Quiet periods and single threads are left to a
+   * search.
    */
   private boolean fair(FaultRequest fault) {
     Entry step;
@@ -153,6 +154,8 @@ record MixedFaults(
     return !traits.has(UNKNOWN, FILLS_DISK, STOPS_WRITES)
         && !mayNeedAnOperator(step)
         && !needs(step, FaultRequirement.DISK_LINK)
+        && !needs(step, FaultRequirement.THREADS)
+        && !needs(step, FaultRequirement.LOAD)
         && (!traits.has(SLOWS_PROCESS) || step.target().hitsBrokers())
         && (!traits.has(SHIFTS_CLOCK) || step.target().kind() != NodeKind.NAMESERVER)
         && (!step.target().needsControllers() || configuration.topology() == Topology.CONTROLLER)

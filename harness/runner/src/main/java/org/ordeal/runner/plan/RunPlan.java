@@ -168,6 +168,7 @@ public record RunPlan(
     }
     request = catalogue.expand(request);
     Set<FaultRequirement> offers = new HashSet<>(runtime.offers());
+    offers.add(FaultRequirement.LOAD);
     if (request.faults().mixed()
         && !(spec.topology() == Topology.DLEDGER
             && Systems.traits(request.system()).lineage() == Lineage.REFERENCE)) {

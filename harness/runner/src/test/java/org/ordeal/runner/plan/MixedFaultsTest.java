@@ -94,6 +94,9 @@ class MixedFaultsTest {
     assertThat(FaultCatalogue.ofClassPath().faults().stream().map(Fault::name))
         .filteredOn(name -> drawn.stream().noneMatch(entry -> entry.fault().equals(name)))
         .containsExactlyInAnyOrder(
+            "idle",
+            "thread-error",
+            "thread-pause",
             "bit-flip",
             "truncate",
             "stale-restore",

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.simulation.kernel.JdkThreads;
 import org.ordeal.simulation.kernel.Kernel;
 import org.ordeal.simulation.kernel.SimulatedThread;
+import org.ordeal.simulation.kernel.Tripwire;
 
 /** Makes the threads of simulated programs facades, and gives their waits to the kernel. */
 public final class ThreadHooks {
@@ -160,6 +161,7 @@ public final class ThreadHooks {
   public static void mayPreempt() {
     SimulatedThread thread = SimulatedThread.current();
     if (thread != null) {
+      Tripwire.pass(thread);
       thread.kernel().mayPreempt(thread);
     }
   }

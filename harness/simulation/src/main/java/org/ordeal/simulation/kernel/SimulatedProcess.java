@@ -29,6 +29,7 @@ public final class SimulatedProcess {
   final Set<SimulatedThread> threads = new LinkedHashSet<>();
   final LatePollers pollers = new LatePollers();
   ProcessStatics statics = new ProcessStatics();
+  @Nullable Tripwire tripwire;
 
   private final Kernel kernel;
   private final ProcessSetup setup;

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.process.ClockFault;
+import org.ordeal.faults.process.ThreadFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -67,16 +69,22 @@ final class FaultDraw {
     for (Fault fault : catalogue.faults()) {
       FaultTraits traits = Objects.requireNonNull(declared.get(fault.name()));
       if (!fault.once() && !traits.has(UNFAIR)) {
-        // Most bugs of a store show only in its next start.
-        boolean restarts = traits.has(Trait.ENDS_PROCESS) && !traits.has(Trait.IN_TURN);
-        deck.addAll(Collections.nCopies(restarts ? 3 : 1, fault));
+        deck.addAll(Collections.nCopies(weight(traits), fault));
       }
     }
     faults = deck;
   }
 
+  /** Faults that take a minute are rare. Most bugs of a store show only in its next start. */
+  private static int weight(FaultTraits traits) {
+    if (traits.has(Trait.IN_TURN, Trait.STOPS_WRITES)) {
+      return 1;
+    }
+    return traits.has(Trait.ENDS_PROCESS) ? 8 : 3;
+  }
+
   /**
-   * Returns one to four rounds.
+   * Returns one to four rounds, and often a restart after them: any state of a store must load.
    *
    * @throws ImpossibleException if the cluster takes no fault that was drawn
    */
@@ -85,11 +93,33 @@ final class FaultDraw {
     for (int left = random.pick(List.of(1, 1, 1, 2, 2, 4)); left > 0; left--) {
       List<ScriptStep> round = extended(List.of());
       for (int more = random.pick(List.of(0, 0, 0, 1, 1, 2)); more > 0; more--) {
-        round = extended(round);
+        round = isOfThread(round.getLast()) && random.nextBoolean() ? round : extended(round);
       }
-      rounds.add(round);
+      rounds.add(withQuietPeriod(round));
+    }
+    if (random.nextBoolean()) {
+      rounds.add(
+          List.of(
+              new ScriptStep("restart:all", List.of(), Event.ACTIVE, "0", "0", null, List.of())));
     }
     return new FaultScript(null, null, List.of(), rounds);
+  }
+
+  /** The next request may heal what a thread has left half done, so its fault is often quiet. */
+  private List<ScriptStep> withQuietPeriod(List<ScriptStep> round) {
+    boolean ofThread = isOfThread(round.getLast());
+    if (random.nextInt(5) >= (ofThread ? 4 : 1)
+        || round.stream().anyMatch(step -> traits(step.request()).has(Trait.PAUSES_LOAD))) {
+      return round;
+    }
+    String millis = random.pick(List.of("2000", "5000", "12000"));
+    Event after = ofThread ? Event.ACTIVE : Event.HEALED;
+    var quiet = new ScriptStep("idle:clients", List.of(), after, "0", millis, null, List.of());
+    return Stream.concat(round.stream(), Stream.of(quiet)).toList();
+  }
+
+  private boolean isOfThread(ScriptStep step) {
+    return catalogue.named(step.request().fault()) instanceof ThreadFault;
   }
 
   private List<ScriptStep> extended(List<ScriptStep> round) {
@@ -134,6 +164,7 @@ final class FaultDraw {
     boolean deposes =
         target.aimsAtLeader()
             && !fault.momentary()
+            && !(fault instanceof ThreadFault)
             && traits(request).has(Trait.ENDS_PROCESS, Trait.SILENCES);
     return List.of(
         new ScriptStep(
@@ -183,6 +214,8 @@ final class FaultDraw {
     for (Attribute attribute : fault.attributes()) {
       if (attribute.name().equals(ClockFault.OFFSET)) {
         drawn.put(attribute.name(), random.pick(CLOCK_JUMPS_MILLIS));
+      } else if (fault instanceof ThreadFault && !changedMethods.isEmpty() && varied) {
+        drawn.put(ThreadFault.WITHIN, random.pick(changedMethods));
       } else if (varied && random.nextBoolean()) {
         value(attribute).ifPresent(value -> drawn.put(attribute.name(), value));
       }

@@ -35,6 +35,7 @@ public final class FirstPolicy {
 
   private final String system;
   private final SystemTraits traits;
+  private final boolean hasBaseline;
   private final List<String> lines = new ArrayList<>();
 
   private FirstPolicy(String system) {
@@ -46,6 +47,7 @@ public final class FirstPolicy {
         traits.lineage() == Lineage.APACHE && !Scope.names("rocketmq", system)
             ? Systems.resolve(system, _ -> {}).release()
             : "";
+    hasBaseline = !release.isEmpty();
     lines.add(
         release.isEmpty()
             ? "# baseline: rocketmq:VERSION  # Your last release. Without one, every failure closes the gate."
@@ -76,6 +78,7 @@ public final class FirstPolicy {
       policy.addWaysOfWaiting();
     }
     policy.addTransitions(topologies, only == null);
+    policy.addSearch(only);
     policy.addSingleBroker(only == null);
     return policy.text();
   }
@@ -185,6 +188,16 @@ public final class FirstPolicy {
       rule(
           "name: features-%s, stage: 2, %s%s"
               .formatted(topology, keys, rocksDb ? ", profile: rocksdb" : ""));
+    }
+  }
+
+  /** Random settings meet defects of Apache's, which only a baseline can tell from new ones. */
+  private void addSearch(@Nullable Topology only) {
+    RunSpec run = RunSpec.of("durability").withSystem(system).withCluster(cluster(Topology.SINGLE));
+    if (hasBaseline && Testbed.canSimulate(run)) {
+      lines.add(
+          "searches: [{name: search, stage: 2, trials: 12%s}]  # Random settings and faults, most of them near changed code."
+              .formatted(only == null ? "" : ", topology: " + only));
     }
   }
 

@@ -54,7 +54,7 @@ public record Policy(
 
   static final List<String> KEYS =
       List.of(
-          "name baseline defaults guarantees transitions scenarios controls explorations conformance accept notes omitted coverage"
+          "name baseline defaults guarantees transitions scenarios controls explorations searches conformance accept notes omitted coverage"
               .split(" "));
   static final List<String> ACCEPTANCE_KEYS =
       List.of("guarantee", "fault", "anomaly", "reason", "until");
@@ -114,6 +114,9 @@ public record Policy(
     rules(policy, "explorations", ExplorationRule.KEYS)
         .map(ExplorationRule::of)
         .forEach(rules::add);
+    policy
+        .entries("searches", "rule", SearchRule.KEYS)
+        .forEach(entry -> rules.add(SearchRule.of(entry)));
     rules(policy, "conformance", ConformanceRule.KEYS).map(ConformanceRule::of).forEach(rules::add);
     rules.sort(
         Comparator.comparing(

@@ -4,7 +4,7 @@ import org.ordeal.model.failure.UsageException;
 
 /** An entry of a policy. It asks for tries, and decides nothing. Immutable. */
 public sealed interface PolicyRule
-    permits GuaranteeRule, ScenarioRule, ControlRule, ExplorationRule, ConformanceRule {
+    permits GuaranteeRule, ScenarioRule, ControlRule, ExplorationRule, ConformanceRule, SearchRule {
 
   Scope scope();
 

@@ -18,7 +18,7 @@ import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
-import org.ordeal.suite.ledger.StoreScan;
+import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.ledger.TryEntry;
 import org.ordeal.suite.ledger.TryEntry.TryEnd;
@@ -79,7 +79,7 @@ final class SearchStore implements AutoCloseable {
 
   /** Reads the state, and deletes the runs that a killed call has left. */
   SearchState load() {
-    Path file = directory().resolve(StoreScan.SEARCH);
+    Path file = directory().resolve(ResultScan.SEARCH);
     SearchState state =
         Files.exists(file) ? Documents.read(file, SearchState.class) : SearchState.NEW;
     save(state);
@@ -100,7 +100,7 @@ final class SearchStore implements AutoCloseable {
   }
 
   void save(SearchState state) {
-    Documents.save(directory().resolve(StoreScan.SEARCH), state);
+    Documents.save(directory().resolve(ResultScan.SEARCH), state);
   }
 
   /** Returns the result of a try that was made before; its run may be gone. */

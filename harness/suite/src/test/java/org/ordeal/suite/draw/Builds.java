@@ -36,7 +36,7 @@ final class Builds {
       package org.apache.rocketmq.store;
       public class CommitLog {
         org.apache.rocketmq.store.config.MessageStoreConfig config;
-        int recover() { return config.isNewSwitch() && config.isInRocksDb() ? %s : 0; }
+        int recover() { return config.isNewSwitch() && config.isInRocksDb() ? EXPRESSION : 0; }
         int load() { return config.isNearSwitch() ? recover() : 0; }
         Object flush() { return (Runnable) () -> System.out.println(config.isOnByDefault()); }
       }
@@ -48,7 +48,8 @@ final class Builds {
   static BuildClasses with(String expression, Path directory) throws IOException {
     Path out = Files.createTempDirectory(directory, "build");
     Path config = Files.writeString(out.resolve("MessageStoreConfig.java"), CONFIG);
-    Path log = Files.writeString(out.resolve("CommitLog.java"), LOG.formatted(expression));
+    Path log =
+        Files.writeString(out.resolve("CommitLog.java"), LOG.replace("EXPRESSION", expression));
     String[] arguments = {"-proc:none", "-cp", "" + out, "-d", "" + out, "" + config, "" + log};
     if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments) != 0) {
       throw new IllegalArgumentException(expression);

@@ -103,7 +103,7 @@ class TrialSpaceTest {
     assertThat(rounds.stream().flatMap(round -> round.stream().skip(1)).map(ScriptStep::after))
         .contains(Event.ACTIVE, Event.HEALED);
     assertThat(rounds.stream().flatMap(List::stream).map(step -> step.request().fault()))
-        .contains("kill", "restart", "power-loss", "partition", "clock", "disk-error")
+        .contains("kill", "restart", "power-loss", "partition", "clock", "idle", "thread-error")
         .doesNotContain("bit-flip", "hold-syncs", "upgrade");
     assertThat(setting(trials, "mappedFileSizeCommitLog")).isBetween(20L, 55L);
     assertThat(setting(trials, "enableSlaveActingMaster")).isZero();

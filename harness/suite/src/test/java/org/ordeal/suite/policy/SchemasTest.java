@@ -73,6 +73,8 @@ class SchemasTest {
             ControlRule.KEYS,
             "explorations",
             ExplorationRule.KEYS,
+            "searches",
+            SearchRule.KEYS,
             "conformance",
             ConformanceRule.KEYS,
             "accept",

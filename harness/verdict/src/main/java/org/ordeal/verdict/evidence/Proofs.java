@@ -296,6 +296,9 @@ public final class Proofs {
       if (fault.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS)) {
         return Optional.empty(); // The table of acknowledgements says what it tested.
       }
+      if (fault.traits().has(Trait.PAUSES_LOAD)) {
+        return Optional.empty(); // It puts nothing at stake by itself.
+      }
       long satisfied = exposed(reach()).count(SATISFIED);
       if (fault.traits().has(LOSES_DISK) && sizes.equals(List.of(1))) {
         // Nothing can outlast the only disk: the waived loss is all that there is to see.

@@ -1,0 +1,82 @@
+package org.ordeal.suite.policy;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.gate.Quota.Minimums;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.suite.draw.TrialSpace;
+import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
+import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.policy.PlannedRule.PlannedRow;
+import org.ordeal.suite.policy.PlannedRule.PlannedTries;
+import org.ordeal.suite.trial.RunScenario;
+import org.ordeal.suite.trial.Scenario;
+import org.ordeal.suite.trial.SearchScenario;
+
+/**
+ * Trials that a search draws. Each is a kind of its own, so the gate compares its symptoms with the
+ * baseline as it does those of any other rule.
+ *
+ * @param seed empty for one that depends on the build, so that each build meets other trials
+ */
+public record SearchRule(Scope scope, int trials, Optional<Long> seed) implements PolicyRule {
+  static final List<String> KEYS = List.of("name", "stage", "topology", "trials", "seed");
+
+  /** A gate keeps every run; 'ordeal search' is for more. */
+  private static final int MAX_TRIALS = 500;
+
+  static SearchRule of(PolicyEntry entry) {
+    int trials = entry.size("trials").orElse(12);
+    if (trials > MAX_TRIALS) {
+      throw entry.error(
+          "A gate draws at most %d trials. For more, run 'ordeal search'.".formatted(MAX_TRIALS));
+    }
+    return new SearchRule(Scope.of(entry), trials, entry.count("seed"));
+  }
+
+  @Override
+  public PlannedRule plan(PlanContext context) {
+    String system = context.system();
+    Servers single = Servers.of(Topology.SINGLE, Flush.SYNC);
+    if (system == null || !context.canSimulate(RunSpec.of("durability").withCluster(single))) {
+      throw new UsageException(
+          "A search needs the files of the build, and a machine that can simulate it ('ordeal doctor'). Give --system, or take the rule out.");
+    }
+    SystemUnderTest build = Systems.resolve(system, _ -> {});
+    BuildName baseline = context.baseline();
+    TrialSpace space =
+        TrialSpace.of(
+            system,
+            build,
+            baseline == null ? null : Systems.resolve(baseline.system(), _ -> {}),
+            new SpaceLimits(scope.topology().stream().toList(), Map.of()));
+    long first = seed.orElseGet(() -> Scenario.firstSeed(build.digest(), scope.id()));
+    List<PlannedTries> tries = new ArrayList<>();
+    Set<String> set = new HashSet<>();
+    for (int number = 0; number < trials; number++) {
+      RunSpec spec = space.draw(first, number);
+      SearchScenario scenario = SearchScenario.of(spec);
+      tries.add(new PlannedTries(scenario, 1, Minimums.ONE, scenario::equals, false));
+      set.addAll(spec.cluster().properties().keySet());
+    }
+    List<String> unset = space.unsetSwitches(set);
+    List<String> caveats =
+        unset.isEmpty()
+            ? List.of()
+            : List.of(
+                "Changed code reads these switches, and no drawn trial sets them: %s."
+                    .formatted(String.join(", ", unset)));
+    var row = new PlannedRow(RunScenario.ANY_FAULT, false, tries, _ -> false);
+    return new PlannedRule(this, null, List.of(row), List.of(), caveats);
+  }
+}
