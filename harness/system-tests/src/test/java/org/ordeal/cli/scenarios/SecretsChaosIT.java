@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +63,33 @@ class SecretsChaosIT {
     assertThat(filesWith("sslPassword=" + "*".repeat(SECRET.length())))
         .as(command.join().output())
         .anyMatch(file -> file.endsWith("nodes/n0/broker.conf"));
+  }
+
+  @Test
+  void shouldHaveNoPasswordInTheStoreOfAManualClusterAndKeepItsData() throws IOException {
+    String place = "--store=" + store;
+    Path note = store.resolve("cluster/nodes/n0/note");
+    Files.writeString(Files.createDirectories(note.getParent()).resolve("note"), "earlier");
+    try {
+      CommandRun up =
+          CommandRun.of(
+              "cluster",
+              "up",
+              "--topology=single",
+              "--nameservers=1",
+              "--no-disks",
+              "--property=sslPassword=" + SECRET,
+              place);
+      assertThat(store.resolve("cluster/cluster.json")).as(up.output()).exists();
+      assertThat(filesWith(SECRET)).isEmpty();
+    } finally {
+      CommandRun.of("cluster", "down", place);
+    }
+
+    assertThat(filesWith(SECRET)).isEmpty();
+    assertThat(filesWith("sslPassword=" + "*".repeat(SECRET.length())))
+        .contains(store.resolve("cluster/nodes/n0/broker.conf"));
+    assertThat(note).hasContent("earlier");
   }
 
   private List<Path> filesWith(String text) throws IOException {
