@@ -46,6 +46,7 @@
 
       The same happens without a partition when an operator elects another master. The slaves close their connections as soon as they hear of it. If the former master has not yet stepped down, it acknowledges the waiting sends alone.
     seen: Seen in 21 of 21 runs of 5.5.0. A planned change of the master lost one message in one run of 5.5.1.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: controller, flush: sync, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
@@ -111,6 +112,7 @@
 
       DLedger commits an entry when a majority has copied it into a memory-mapped file (`DLedgerMmapFileStore.appendAsLeader` and `appendAsFollower`). A background thread, `FlushDataService`, syncs the files with pauses of 10 ms, and no request waits for that thread. So an acknowledged message can be on no disk for these 10 ms plus the time of the syncs. A slow disk makes this window longer, and does not slow the producers down.
     seen: 38 of 40 runs with slowed syncs lost messages. In a run without a crash, 235 of 2,404 messages were acknowledged before any disk had them.
+    simulated: true
     run:
       system: rocketmq:5.5.0
       cluster: {topology: dledger, flush: sync, nameServers: 1}
@@ -301,6 +303,7 @@
 
       `DefaultMappedFile.flush` catches the error and logs it. Before 5.4.0, it then counted the data as synced. Since 5.4.0, the broker syncs again and trusts the second result. The method can make the store read-only (lines 547 and 548 in 5.5.1), but only with enableRunningFlagsInFlush=true, and only for an `IOException`. On our JDK, a memory-mapped file throws `UncheckedIOException`, which is no `IOException`.
     seen: Seen in 10 of 10 runs.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, flush: sync, nameServers: 1}
