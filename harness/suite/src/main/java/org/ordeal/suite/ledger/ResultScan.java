@@ -77,21 +77,23 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
     if (!visited.add(directory) || search || (brokenOnPurpose && visited.size() > 1)) {
       return;
     }
-    if (MARKS.stream()
-        .anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS))) {
+    // A result may have been moved into another, or its files copied beside a ledger.
+    boolean result = isResult(directory);
+if (result) {
       results.add(directory);
-      return;
     }
     if (Files.exists(directory.resolve(TryLedger.FILE), LinkOption.NOFOLLOW_LINKS)) {
       ledgers.add(new TryLedger(directory));
     }
+    boolean store = Stream.of(TryLedger.FILE, "latest").anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));
+    boolean ofOneTry = !store && (result || RunFormat.needsSeal(directory));
     List<Path> children;
     try (Stream<Path> listed = Files.list(directory)) {
       children = listed.sorted().toList();
     }
     for (Path child : children) {
-      if (child.endsWith("nodes") && RunFormat.needsSeal(directory)) {
-        continue; // the stores of a try that has no result yet
+      if (ofOneTry && !isResult(child)) {
+        continue; // the files of servers and programs
       }
       if (Files.isDirectory(child)) {
         visit(child.toRealPath(), visited);
@@ -99,5 +101,9 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
         brokenLinks.add(child);
       }
     }
+  }
+
+private static boolean isResult(Path directory) {
+    return MARKS.stream().anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));
   }
 }

@@ -257,6 +257,17 @@ class LedgerTest {
   }
 
   @Test
+  void shouldSeeTheTriesBelowTheFilesOfAnotherRun() throws Exception {
+    complete(setup(), scratch, LOSING, SOUND);
+    Path last = scratch.resolve(new TryLedger(scratch).read().entries().getLast().folder());
+    for (Path file : files(last)) {
+      Files.copy(file, scratch.resolve(file.getFileName()));
+    }
+
+    assertThat(setup().refusals(scratch)).anyMatch(row -> row.contains("Lost 116 messages"));
+  }
+
+  @Test
   void shouldContinueAfterATryThatWasKilled() throws Exception {
     complete(setup(), scratch, SOUND);
     Path ledger = scratch.resolve(TryLedger.FILE);
