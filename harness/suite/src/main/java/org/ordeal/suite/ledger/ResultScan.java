@@ -79,13 +79,15 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
     }
     // A result may have been moved into another, or its files copied beside a ledger.
     boolean result = isResult(directory);
-if (result) {
+    if (result) {
       results.add(directory);
     }
     if (Files.exists(directory.resolve(TryLedger.FILE), LinkOption.NOFOLLOW_LINKS)) {
       ledgers.add(new TryLedger(directory));
     }
-    boolean store = Stream.of(TryLedger.FILE, "latest").anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));
+    boolean store =
+        Stream.of(TryLedger.FILE, "latest")
+            .anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));
     boolean ofOneTry = !store && (result || RunFormat.needsSeal(directory));
     List<Path> children;
     try (Stream<Path> listed = Files.list(directory)) {
@@ -103,7 +105,8 @@ if (result) {
     }
   }
 
-private static boolean isResult(Path directory) {
-    return MARKS.stream().anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));
+  private static boolean isResult(Path directory) {
+    return MARKS.stream()
+        .anyMatch(name -> Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS));
   }
 }

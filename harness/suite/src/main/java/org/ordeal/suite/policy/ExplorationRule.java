@@ -51,7 +51,7 @@ public record ExplorationRule(Scope scope, long images) implements PolicyRule {
                     || IsolatedMember.SMALL_STORE.containsKey(key));
     properties.putAll(scope.properties(context, topology));
     Flush flush =
-        scope.flush().or(() -> files.map(own -> own.servers().flush())).orElse(Flush.SYNC);
+        scope.flush().or(() -> files.map(own -> own.servers().flush())).orElse(Scope.DEFAULT_FLUSH);
     ImageScenario scenario =
         new ImageScenario(new Configuration(topology, flush, properties), images);
     Predicate<Scenario> admits =
@@ -59,7 +59,7 @@ public record ExplorationRule(Scope scope, long images) implements PolicyRule {
             stored instanceof ImageScenario(Configuration other, long tried)
                 && tried >= images
                 && scope.topology().stream().allMatch(other.topology()::equals)
-                && ((scope.flush().isEmpty() && files.isEmpty()) || other.flush() == flush)
+                && other.flush() == flush
                 && other.properties().equals(Secrets.hidden(properties));
     var row =
         new PlannedRow(ImageScenario.FAULT, false, List.of(PlannedTries.one(scenario)), admits);

@@ -28,7 +28,7 @@ import org.ordeal.workloads.Workloads;
 
 /**
  * The keys that rules share: name, stage, build and cluster. A new run has a default for each key
- * that the rule lacks; a stored run fits whatever it has there.
+ * that the rule lacks; a stored run fits whatever it has there, unless that decides durability.
  *
  * @param entry the rule's place in the policy
  * @param system {@code rocketmq} fits {@code rocketmq:5.1.0}; empty fits all
@@ -43,6 +43,9 @@ public record Scope(
     Optional<Flush> flush,
     List<String> runtimes,
     List<Path> like) {
+
+  /** The default of RocketMQ. A rule gets no safer setting than it names. */
+  static final Flush DEFAULT_FLUSH = Flush.ASYNC;
 
   /** Returns the keys of every rule for runs, and some more. */
   static List<String> keys(String... more) {
@@ -61,7 +64,12 @@ public record Scope(
                     .compose(SpecFile::workloadName)),
             system(entry),
             entry.value("topology", Values::topology),
-            entry.value("flush", Values::flush),
+            entry
+                .value("flush", Values::flush)
+                .or(
+                    () ->
+                        Optional.ofNullable(entry.mapping("properties").get("flushDiskType"))
+                            .map(Values::flush)),
             entry.list(
                 "runtime",
                 PolicyEntry.among("runtime", Runtimes.all().stream().map(ClusterRuntime::name))),
@@ -164,7 +172,7 @@ public record Scope(
             .map(LikeCluster::servers)
             .orElseGet(
                 () ->
-                    Servers.of(topology.orElse(usual.topology()), usual.flush())
+                    Servers.of(topology.orElse(usual.topology()), DEFAULT_FLUSH)
                         .withNodes(entry.size("nodes").orElse(null)));
     Map<String, String> properties = new TreeMap<>(cluster.properties());
     properties.putAll(properties(context, cluster.topology()));
@@ -227,7 +235,7 @@ public record Scope(
     int size =
         ofFiles ? own.groupSize() : entry.size("nodes").orElse(cluster.topology().defaultNodes());
     return ((topology.isEmpty() && !ofFiles) || cluster.topology() == own.topology())
-        && ((flush.isEmpty() && !ofFiles) || cluster.flush() == own.flush())
+        && cluster.flush() == own.flush()
         && cluster.groupSize() == size
         && Secrets.hidden(cluster.settings()).equals(Secrets.hidden(own.settings()))
         && (runtimes.isEmpty() || runtimes.contains(cluster.runtime()))

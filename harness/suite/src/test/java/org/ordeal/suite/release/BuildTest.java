@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Verdict;
 import org.ordeal.suite.policy.PlanContext.BuildName;
-import org.ordeal.suite.policy.Policy;
 
 /** Runs of several builds before one gate. */
 class BuildTest {
@@ -136,7 +135,7 @@ class BuildTest {
               - system: reference
             """);
 
-    GateReport decision = new GateSetup(Policy.read(policy)).decide(directory);
+    GateReport decision = GateSetup.of(Files.readString(policy)).decide(directory);
     assertThat(decision.open()).isTrue();
     assertThat(decision.json().judged())
         .extracting(BuildName::digest)

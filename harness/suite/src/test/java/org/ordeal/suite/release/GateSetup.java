@@ -36,8 +36,14 @@ final class GateSetup {
     this.policy = policy;
   }
 
+  /**
+   * Reads a policy. Its defaults fit the runs of the tests, which have SYNC_FLUSH and no fault
+   * disks.
+   */
   static GateSetup of(String policy) {
-    return new GateSetup(Policy.parse("policy.yaml", policy));
+    String defaults =
+        policy.contains("defaults:") ? "" : "\ndefaults: {flush: sync, allow-untested: synced}";
+    return new GateSetup(Policy.parse("policy.yaml", policy + defaults));
   }
 
   /** Returns a policy with one guarantee of these keys. */

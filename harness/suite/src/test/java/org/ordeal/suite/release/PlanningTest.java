@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.GuaranteeKind;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.reports.summary.SummaryRow;
@@ -72,11 +73,19 @@ class PlanningTest {
       })
   void shouldDemandATestOfSyncFlushWhereARuleStatesIt(String keys, boolean demanded) {
     assertThat(
-            runs(GateSetup.rule(keys + ", faults: [kill]"))
+            runs(GateSetup.of("defaults: {faults: [kill]}\nguarantees: [{" + keys + "}]"))
                 .getFirst()
                 .mustTest()
                 .contains(GuaranteeKind.SYNCED))
         .isEqualTo(demanded);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rate: 9, ASYNC", "properties: {flushDiskType: SYNC_FLUSH}, SYNC"})
+  void shouldHaveRocketmqsFlushModeUnlessARuleNamesAnother(String keys, Flush flush) {
+    GateSetup setup = GateSetup.of("defaults: {faults: [kill]}\nguarantees: [{" + keys + "}]");
+
+    assertThat(runs(setup).getFirst().cluster().flush()).isEqualTo(flush);
   }
 
   @Test
@@ -186,7 +195,7 @@ class PlanningTest {
         .isEqualTo(
             runs(
                 GateSetup.rule(
-                    "flush: sync, topology: dledger, faults: [kill], unavailability: 60s")));
+                    "flush: sync, topology: dledger, faults: [kill], unavailability: 60s, allow-untested: []")));
 
     Files.write(file, (text + "name: 门禁").getBytes(Charset.forName("GBK")));
     assertThatThrownBy(() -> Policy.read(file)).hasMessageContaining(":7: This is not UTF-8");

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.trial.JudgedRun;
 
 /** The gate with the real judge. */
@@ -77,9 +76,10 @@ class StoredRunsTest {
         "no-fail-over-is-no-failure   | false | no-fail-over",
         "retry-until-green            | false | starved-1"
       })
-  void shouldDecideTheCasesThatWereOnceDecidedWrongly(String name, boolean open, String why) {
+  void shouldDecideTheCasesThatWereOnceDecidedWrongly(String name, boolean open, String why)
+      throws IOException {
     Path folder = CASES.resolve(name);
-    GateSetup setup = new GateSetup(Policy.read(folder.resolve("policy.yaml")));
+    GateSetup setup = GateSetup.of(Files.readString(folder.resolve("policy.yaml")));
     Stream.of(folder.resolve("before")).filter(Files::exists).forEach(setup::against);
 
     GateReport report = setup.decide(folder.resolve("runs"));

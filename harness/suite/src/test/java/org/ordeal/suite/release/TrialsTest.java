@@ -92,7 +92,7 @@ class TrialsTest {
                     FaultTarget.LEADERS, LEADER, new FaultProof.Hit("n3", "g1", NodeRole.LEADER))
                 .replacingNobody(),
             stayed),
-        arguments("flush: sync", run(), "SYNC_FLUSH was not tested"),
+        arguments("flush: sync, allow-untested: []", run(), "SYNC_FLUSH was not tested"),
         arguments("faults: kill", run("kill").nodes(1), NO_RESULT),
         arguments("faults: kill", run("kill").require("none", false), "permit a loss"),
         arguments("faults: kill-ahead", run("kill").hitting(FaultTarget.LEADER, LEADER), NO_RESULT),
