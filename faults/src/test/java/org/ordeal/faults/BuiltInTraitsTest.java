@@ -21,7 +21,9 @@ class BuiltInTraitsTest {
             fault -> {
               FaultTraits traits = fault.traits(Map.of());
               assertThat(traits.effects()).as(fault.name()).doesNotContain(Trait.UNKNOWN);
-              assertThat(traits.wording()).as(fault.name()).containsAnyOf("{nodes}", "{cut}");
+              // A pause of the load hits no node.
+              String subject = fault.name().equals("idle") ? "producers" : "{nodes}";
+              assertThat(traits.wording()).as(fault.name()).containsAnyOf(subject, "{cut}");
             });
   }
 

@@ -26,6 +26,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ReportWriter;
@@ -188,10 +189,9 @@ class LatencyLogTest {
   private RunDirectory write() throws IOException {
     recorder.close();
     RunDirectory run = RunDirectory.create(directory.resolve("store"), "durability");
-    for (String file : List.of("run.json", "results.json")) {
-      Files.copy(Path.of("../verdict/src/test/findings/failed-sync", file), run.file(file));
-    }
-    RunInfo info = run.info();
+    RunDirectory model = new RunDirectory(Path.of("../verdict/src/test/findings/failed-sync"));
+    Documents.write(run.results(), model.readResults());
+    RunInfo info = model.info();
     run.write(
         info.with(info.spec().withWarmUp(Duration.ofMinutes(5)), info.criteria())
             .measured(900, 100));

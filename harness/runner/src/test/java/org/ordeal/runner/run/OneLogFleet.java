@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,6 +94,10 @@ final class OneLogFleet implements Fleet {
 
   @Override
   public void start(Request.Load order) {
+    File old = cluster.node("n0").store().resolve("log0").toFile();
+    if (old.lastModified() < System.currentTimeMillis() - Duration.ofDays(3).toMillis()) {
+      var _ = old.delete(); // as a broker lets it expire
+    }
     running = true;
   }
 
