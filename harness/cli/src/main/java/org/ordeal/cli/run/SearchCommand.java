@@ -27,10 +27,10 @@ import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 import org.ordeal.suite.policy.PlanContext.BuildName;
-import org.ordeal.suite.search.Search;
+import org.ordeal.suite.search.BugSearch;
 import org.ordeal.suite.search.SearchBudget;
 import org.ordeal.suite.search.SearchRequest;
-import org.ordeal.suite.search.SearchState;
+import org.ordeal.suite.search.SearchProgress;
 import org.ordeal.suite.search.SymptomRow;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -173,8 +173,8 @@ public final class SearchCommand extends Subcommand {
             limits,
             share,
             Testbed.harnessDigest());
-    try (Search search =
-        Search.open(request, space, testbed, store.directory("search"), commandLine())) {
+    try (BugSearch search =
+        BugSearch.open(request, space, testbed, store.directory("search"), commandLine())) {
       return console.interruptible(
           "The search was interrupted.", () -> run(search, space, console));
     }
@@ -185,7 +185,7 @@ public final class SearchCommand extends Subcommand {
     return testbed.system(run.withCluster(run.cluster().withRuntime(Servers.SIMULATION)));
   }
 
-  private ExitCode run(Search search, TrialSpace space, Console console) {
+  private ExitCode run(BugSearch search, TrialSpace space, Console console) {
     int before = search.state().effort().trials();
     if (before > 0) {
       console.log("Continuing after %d trials.".formatted(before));
@@ -199,7 +199,7 @@ public final class SearchCommand extends Subcommand {
       interrupted = true;
       console.log("The search was interrupted. The same command continues it.");
     }
-    SearchState state = search.state();
+    SearchProgress state = search.state();
     SearchText.report(state, space, search.directory()).forEach(console::summary);
     Verdict verdict =
         interrupted && state.verdict() == Verdict.PASS ? Verdict.UNKNOWN : state.verdict();
@@ -214,7 +214,7 @@ public final class SearchCommand extends Subcommand {
     return ExitCode.of(verdict);
   }
 
-  private void progress(Console console, SearchState state, List<SymptomRow> news) {
+  private void progress(Console console, SearchProgress state, List<SymptomRow> news) {
     news.forEach(
         row -> console.log("trial %d: %s".formatted(row.witness().trial(), SearchText.title(row))));
     if (Instant.now().isAfter(nextLine)) {

@@ -16,9 +16,9 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.suite.draw.Setting;
 import org.ordeal.suite.draw.TrialSpace;
-import org.ordeal.suite.search.SearchState;
-import org.ordeal.suite.search.SearchState.SearchEffort;
-import org.ordeal.suite.search.Story;
+import org.ordeal.suite.search.SearchProgress;
+import org.ordeal.suite.search.SearchProgress.SearchEffort;
+import org.ordeal.suite.search.TrialStory;
 import org.ordeal.suite.search.SymptomRow;
 
 /** The sentences of {@code ordeal search}. */
@@ -38,11 +38,11 @@ final class SearchText {
 
   static List<String> trial(int number, RunSpec spec) {
     List<String> lines = new ArrayList<>(List.of("", "trial " + number));
-    Story.of(spec).forEach(line -> lines.add("  " + line));
+    TrialStory.of(spec).forEach(line -> lines.add("  " + line));
     return lines;
   }
 
-  static String effort(SearchState state) {
+  static String effort(SearchProgress state) {
     SearchEffort effort = state.effort();
     double minutes = Math.max(1, effort.trialMillis()) / 60_000.0;
     return String.format(
@@ -82,7 +82,7 @@ final class SearchText {
   }
 
   /** Tells each witness once, with all symptoms that it shows. */
-  static List<String> report(SearchState state, TrialSpace space, Path directory) {
+  static List<String> report(SearchProgress state, TrialSpace space, Path directory) {
     Map<String, List<SymptomRow>> byRun = new LinkedHashMap<>();
     state
         .rows()
@@ -103,7 +103,7 @@ final class SearchText {
             "  Trial %d, %s:"
                 .formatted(
                     first.witness().trial(), first.shrunk() ? "shrunk" : "not fully shrunk"));
-        Story.of(first.witness().spec()).forEach(line -> lines.add("    " + line));
+        TrialStory.of(first.witness().spec()).forEach(line -> lines.add("    " + line));
       }
       Path run = directory.resolve(first.witness().directory());
       lines.add("  ordeal run --spec " + ShellWords.quoted(run.toString()));
@@ -119,7 +119,7 @@ final class SearchText {
     return lines;
   }
 
-  static String headline(SearchState state) {
+  static String headline(SearchProgress state) {
     return switch (state.verdict()) {
       case FAIL -> "The search has found a failure.";
       case PASS ->
@@ -127,8 +127,8 @@ final class SearchText {
               ? "No trial has shown a symptom."
               : "The baseline has every symptom too.";
       case UNKNOWN ->
-          state.rows().isEmpty()
-              ? "No trial was finished."
+          state.effort().acknowledged() == 0
+ ? "No trial got as far as an acknowledged message."
               : "No failure is certain, but some symptoms are undecided.";
     };
   }

@@ -78,10 +78,10 @@ final class SearchStore implements AutoCloseable {
   }
 
   /** Reads the state, and deletes the runs that a killed call has left. */
-  SearchState load() {
+  SearchProgress load() {
     Path file = directory().resolve(ResultScan.SEARCH);
-    SearchState state =
-        Files.exists(file) ? Documents.read(file, SearchState.class) : SearchState.NEW;
+    SearchProgress state =
+        Files.exists(file) ? Documents.read(file, SearchProgress.class) : SearchProgress.NEW;
     save(state);
     if (Files.exists(ledger.file())) {
       Set<Path> kept = state.witnesses().stream().map(this::folderOf).collect(Collectors.toSet());
@@ -99,7 +99,7 @@ final class SearchStore implements AutoCloseable {
     return state;
   }
 
-  void save(SearchState state) {
+  void save(SearchProgress state) {
     Documents.save(directory().resolve(ResultScan.SEARCH), state);
   }
 

@@ -49,7 +49,7 @@ import org.ordeal.suite.trial.RunScenario;
 import org.ordeal.suite.trial.SearchScenario;
 
 /** The clusters are replaced by a rule that says which trials lose a message. */
-class SearchTest {
+class BugSearchTest {
   private static final BuildName FORK = new BuildName("rocketmq:5.5.1", "fork");
   private static final BuildName OLD = new BuildName("rocketmq:5.5.0", "old");
   private static final Symptom LOST =
@@ -122,14 +122,14 @@ class SearchTest {
         loses.test(system, run) ? List.of(new Occurrence(LOST, 1, "1 is lost.")) : List.of());
   }
 
-  private Search open() {
+  private BugSearch open() {
     var request = new SearchRequest(FORK, baseline, 1, SpaceLimits.NONE, shard, "harness");
     Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(3, 8_192);
-    return new Search(request, SearchTest::trial, testbed, store, this::make);
+    return new BugSearch(request, BugSearchTest::trial, testbed, store, this::make);
   }
 
-  private SearchState search(int trials, boolean shrinks) throws InterruptedException {
-    try (Search search = open()) {
+  private SearchProgress search(int trials, boolean shrinks) throws InterruptedException {
+    try (BugSearch search = open()) {
       search.run(new SearchBudget(Instant.MAX, trials, shrinks), (_, _) -> {});
       return search.state();
     }
@@ -145,7 +145,7 @@ class SearchTest {
   void shouldPassAndKeepNoRunIfNothingFails() throws Exception {
     loses = (_, _) -> false;
 
-    SearchState state = search(9, true);
+    SearchProgress state = search(9, true);
 
     assertThat(state.verdict()).isEqualTo(Verdict.PASS);
     assertThat(state.effort().trials()).isEqualTo(9);
@@ -156,11 +156,11 @@ class SearchTest {
 
   @Test
   void shouldGiveEqualSymptomsOneRowWithTheSmallestTrial() throws Exception {
-    SearchState state = search(9, true);
+    SearchProgress state = search(9, true);
 
     assertThat(state.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(state.rows()).hasSize(1).allMatch(row -> row.trials() == 3 && row.shrunk());
-    assertThat(Story.of(state.rows().getFirst().witness().spec()))
+    assertThat(TrialStory.of(state.rows().getFirst().witness().spec()))
         .containsExactly(
             "Start a group of one broker with SYNC_FLUSH: topology single.",
             "Set writeWithoutMmap=true.",
@@ -174,7 +174,7 @@ class SearchTest {
   @Test
   void shouldContinueWithoutRepeatingATrialAndShrinkLater() throws Exception {
     assertThat(search(4, false).rows()).singleElement().matches(row -> !row.shrunk());
-    SearchState state = search(6, false);
+    SearchProgress state = search(6, false);
 
     assertThat(made).hasSize(6).doesNotHaveDuplicates();
     assertThat(state.rows()).singleElement().matches(row -> row.trials() == 2);
@@ -196,7 +196,7 @@ class SearchTest {
 
   @Test
   void shouldNotPassWithoutATrial() throws Exception {
-    try (Search search = open()) {
+    try (BugSearch search = open()) {
       search.run(new SearchBudget(Instant.MIN, 9, true), (_, _) -> {});
 
       assertThat(search.state().verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -207,7 +207,7 @@ class SearchTest {
   void shouldNeitherFailNorShrinkForWhatTheBaselineHasToo() throws Exception {
     baseline = OLD;
 
-    SearchState state = search(3, true);
+    SearchProgress state = search(3, true);
 
     assertThat(state.verdict()).isEqualTo(Verdict.PASS);
     assertThat(state.rows())
@@ -221,7 +221,7 @@ class SearchTest {
     baseline = OLD;
     loses = (system, run) -> run.seed() < 1_000 || (system.equals(FORK.system()) && hasBug(run));
 
-    SearchState state = search(3, false);
+    SearchProgress state = search(3, false);
 
     assertThat(state.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(state.rows())
@@ -244,14 +244,14 @@ class SearchTest {
           return make(scenario, system, id, folder);
         };
     Testbed testbed = new Testbed(_ -> {}, interruption);
-    try (Search search = new Search(request, SearchTest::trial, testbed, store, interrupted)) {
+    try (BugSearch search = new BugSearch(request, BugSearchTest::trial, testbed, store, interrupted)) {
       assertThatThrownBy(() -> search.run(new SearchBudget(Instant.MAX, 3, false), (_, _) -> {}))
           .isInstanceOf(InterruptedException.class);
       assertThat(search.state().verdict()).isEqualTo(Verdict.UNKNOWN);
       assertThat(search.state().rows()).hasSize(1);
     }
 
-    SearchState state = search(3, false);
+    SearchProgress state = search(3, false);
 
     assertThat(state.rows())
         .singleElement()

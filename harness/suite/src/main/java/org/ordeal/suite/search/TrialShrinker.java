@@ -25,7 +25,7 @@ import org.ordeal.model.run.ScriptStep;
  * <p>Each change also changes the interleaving of the threads. So a part that stays may not be
  * needed for a race, but the result always fails with its own seed.
  */
-final class Shrinker {
+final class TrialShrinker {
   /** Runs a smaller trial. */
   interface ShrinkTest {
     /** Returns whether the trial shows the symptom; false if it cannot be planned. */
@@ -40,16 +40,16 @@ final class Shrinker {
 
   private static final List<Dimension<?>> DIMENSIONS =
       List.of(
-          new Dimension<>(Shrinker::steps, Shrinker::withSteps),
-          new Dimension<>(Shrinker::features, Shrinker::withFeatures),
-          new Dimension<>(Shrinker::settings, Shrinker::withSettings));
+          new Dimension<>(TrialShrinker::steps, TrialShrinker::withSteps),
+          new Dimension<>(TrialShrinker::features, TrialShrinker::withFeatures),
+          new Dimension<>(TrialShrinker::settings, TrialShrinker::withSettings));
 
   private static final List<UnaryOperator<RunSpec>> SIMPLIFICATIONS =
       List.of(
           run -> run.withCluster(run.cluster().withGroups(1)),
           run -> run.withCluster(run.cluster().withNameServers(1)),
           run -> withLoad(run, run.load().workload(), null, null, run.load().shape().features()),
-          run -> withSteps(run, steps(run).stream().map(Shrinker::withoutAttributes).toList()));
+          run -> withSteps(run, steps(run).stream().map(TrialShrinker::withoutAttributes).toList()));
 
   private final Set<String> fixed;
   private final ShrinkTest test;
@@ -63,7 +63,7 @@ final class Shrinker {
    * @param fixed the properties that the user has given, which stay
    * @param hasTime is asked before each test
    */
-  Shrinker(RunSpec failing, Set<String> fixed, ShrinkTest test, BooleanSupplier hasTime) {
+  TrialShrinker(RunSpec failing, Set<String> fixed, ShrinkTest test, BooleanSupplier hasTime) {
     this.smallest = failing;
     this.fixed = fixed;
     this.test = test;

@@ -14,8 +14,8 @@ import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ScriptStep;
 
 /** Tells a trial in a few sentences: the cluster, its settings, the load, and each round. */
-public final class Story {
-  private Story() {}
+public final class TrialStory {
+  private TrialStory() {}
 
   public static List<String> of(RunSpec run) {
     List<String> lines = new ArrayList<>();

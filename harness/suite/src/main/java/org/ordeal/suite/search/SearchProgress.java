@@ -25,14 +25,14 @@ import org.ordeal.suite.search.SymptomRow.SymptomWitness;
  * @param settings the names of all that some trial has set
  * @param rows the most urgent first
  */
-public record SearchState(
+public record SearchProgress(
     int next,
     Set<Integer> ahead,
     SearchEffort effort,
     Set<String> settings,
     List<SymptomRow> rows) {
-  static final SearchState NEW =
-      new SearchState(0, Set.of(), new SearchEffort(0, 0, 0, 0, 0), Set.of(), List.of());
+  static final SearchProgress NEW =
+      new SearchProgress(0, Set.of(), new SearchEffort(0, 0, 0, 0, 0), Set.of(), List.of());
 
   /**
    * The work of all calls of a search. Times are sums over the tries, which run side by side.
@@ -53,7 +53,7 @@ public record SearchState(
     }
   }
 
-  public SearchState {
+  public SearchProgress {
     ahead = Collections.unmodifiableSet(new TreeSet<>(ahead));
     settings = Collections.unmodifiableSet(new TreeSet<>(settings));
     rows = rows.stream().sorted(SymptomRow.BY_URGENCY).toList();
@@ -70,24 +70,24 @@ public record SearchState(
     return rows.stream().filter(row -> row.key().equals(key)).findFirst();
   }
 
-  SearchState done(int trial, Shard shard, RunSpec spec) {
+  SearchProgress done(int trial, Shard shard, RunSpec spec) {
     Set<Integer> later = new HashSet<>(ahead);
     later.add(trial);
     int first = next;
     while (later.remove(first) || !shard.has(first)) {
       first++;
     }
-    return new SearchState(
+    return new SearchProgress(
         first, later, effort, Sets.union(settings, spec.cluster().properties().keySet()), rows);
   }
 
-  SearchState plus(SearchEffort more) {
-    return new SearchState(next, ahead, effort.plus(more), settings, rows);
+  SearchProgress plus(SearchEffort more) {
+    return new SearchProgress(next, ahead, effort.plus(more), settings, rows);
   }
 
   /** Counts the symptoms of a drawn trial. The first trial that shows a symptom is its witness. */
-  SearchState seen(Map<SymptomKey, SymptomWitness> symptoms) {
-    SearchState state = this;
+  SearchProgress seen(Map<SymptomKey, SymptomWitness> symptoms) {
+    SearchProgress state = this;
     for (Map.Entry<SymptomKey, SymptomWitness> one : symptoms.entrySet()) {
       state =
           state.with(
@@ -101,11 +101,11 @@ public record SearchState(
   }
 
   /** Adds a row, or replaces the row with its key. */
-  SearchState with(SymptomRow changed) {
+  SearchProgress with(SymptomRow changed) {
     List<SymptomRow> all = new ArrayList<>(rows);
     all.removeIf(row -> row.key().equals(changed.key()));
     all.add(changed);
-    return new SearchState(next, ahead, effort, settings, all);
+    return new SearchProgress(next, ahead, effort, settings, all);
   }
 
   Set<String> witnesses() {

@@ -35,7 +35,7 @@ import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.policy.PlanContext.BuildName;
 import org.ordeal.suite.release.DefectLabels;
-import org.ordeal.suite.search.SearchState.SearchEffort;
+import org.ordeal.suite.search.SearchProgress.SearchEffort;
 import org.ordeal.suite.search.SearchStore.TryMaker;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
 import org.ordeal.suite.search.SymptomRow.SymptomWitness;
@@ -48,13 +48,13 @@ import org.ordeal.suite.trial.SearchScenario;
  * One call of a search: it gives drawn trials to the executor, compares their symptoms with the
  * baseline, and spends up to half of its time on shrinking. Thread-safe.
  */
-public final class Search implements AutoCloseable {
+public final class BugSearch implements AutoCloseable {
   private static final Set<Harm> REPORTED = EnumSet.of(Harm.PLAIN_LOSS, Harm.VIOLATION, Harm.GAP);
 
   /** Is told of the progress, by the threads of the trials. */
   public interface SearchListener {
     /** Takes the state after each trial, with the rows that are new in it. */
-    void trialEnded(SearchState state, List<SymptomRow> news);
+    void trialEnded(SearchProgress state, List<SymptomRow> news);
   }
 
   private final SearchRequest request;
@@ -63,14 +63,14 @@ public final class Search implements AutoCloseable {
   private final SearchStore store;
 
   // Guarded by this.
-  private SearchState state;
+  private SearchProgress state;
   private final Set<Integer> begun = new HashSet<>();
   private final Map<Integer, Map<SymptomKey, SymptomWitness>> uncompared = new TreeMap<>();
 
   /** Counts those that have ended, so that only one runs at a time. */
   private int shrinkJobs;
 
-  Search(
+  BugSearch(
       SearchRequest request,
       IntFunction<RunSpec> trials,
       Testbed testbed,
@@ -94,7 +94,7 @@ public final class Search implements AutoCloseable {
    * @param command the command line, which each run records
    * @throws EnvironmentException if the directory cannot be written, or is in use
    */
-  public static Search open(
+  public static BugSearch open(
       SearchRequest request, TrialSpace space, Testbed testbed, Path in, List<String> command) {
     TryMaker maker =
         (scenario, system, id, folder) -> {
@@ -102,7 +102,7 @@ public final class Search implements AutoCloseable {
           Path run = scenario.execute(testbed, order).toRealPath();
           return scenario.read(id.in(run), new JudgedRuns(JudgedRun::of));
         };
-    return new Search(request, number -> space.draw(request.seed(), number), testbed, in, maker);
+    return new BugSearch(request, number -> space.draw(request.seed(), number), testbed, in, maker);
   }
 
   public Path directory() {
@@ -110,8 +110,8 @@ public final class Search implements AutoCloseable {
   }
 
   /** Returns the results so far, with the symptoms whose comparison is not finished. */
-  public synchronized SearchState state() {
-    SearchState all = state;
+  public synchronized SearchProgress state() {
+    SearchProgress all = state;
     for (Map<SymptomKey, SymptomWitness> symptoms : uncompared.values()) {
       all = all.seen(symptoms);
     }
@@ -271,8 +271,8 @@ public final class Search implements AutoCloseable {
       failing = state.row(key).orElseThrow().witness().spec();
     }
     AtomicLong spentMillis = new AtomicLong();
-    Shrinker shrinker =
-        new Shrinker(
+    TrialShrinker shrinker =
+        new TrialShrinker(
             failing,
             request.limits().properties().keySet(),
             smaller -> {
@@ -288,7 +288,7 @@ public final class Search implements AutoCloseable {
     boolean finished = shrinker.shrink();
     synchronized (this) {
       SymptomWitness witness = state.row(key).orElseThrow().witness();
-      SearchState after = state.plus(new SearchEffort(0, 0, 0, 0, spentMillis.get()));
+      SearchProgress after = state.plus(new SearchEffort(0, 0, 0, 0, spentMillis.get()));
       // Symptoms that have followed this one through all steps have their cause in the same parts.
       for (SymptomRow row : finished ? state.rows() : List.<SymptomRow>of()) {
         if (row.witness().directory().equals(witness.directory())) {
@@ -322,7 +322,7 @@ public final class Search implements AutoCloseable {
       Map<SymptomKey, SymptomWitness> shown =
           symptoms(old.trial(), smaller, result, _ -> key.attribution());
       boolean fails = shown.containsKey(key);
-      SearchState after = state;
+      SearchProgress after = state;
       for (SymptomRow row : fails ? state.rows() : List.<SymptomRow>of()) {
         SymptomWitness better = shown.get(row.key());
         if (better != null && row.witness().directory().equals(old.directory())) {
@@ -340,7 +340,7 @@ public final class Search implements AutoCloseable {
   /**
    * Stores a state, and then deletes the runs that it does not need, of these and an older state.
    */
-  private synchronized void update(SearchState next, String newRun) {
+  private synchronized void update(SearchProgress next, String newRun) {
     Set<String> needless = new HashSet<>(state.witnesses());
     needless.add(newRun);
     needless.removeAll(next.witnesses());
