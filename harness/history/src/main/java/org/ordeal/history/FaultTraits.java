@@ -84,6 +84,8 @@ public record FaultTraits(Set<Trait> effects, @JsonInclude(NON_NULL) @Nullable S
     LOSES_DISK(LossCause.DAMAGED, LossCause.UNREPLICATED),
     /** Lasts until a client has made the requests of a {@code HoldTrial}; the load is paused. */
     TESTS_ACKNOWLEDGEMENTS,
+    /** Fails one thread. Whether {@link #ENDS_PROCESS} follows is up to the process. */
+    FAILS_THREAD,
     /** Holds the load of the clients while it lasts, and touches no server. */
     PAUSES_LOAD,
     /** Not declared, or declared by a later version of Ordeal: the fault may do anything. */

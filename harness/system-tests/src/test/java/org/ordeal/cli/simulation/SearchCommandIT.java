@@ -47,7 +47,7 @@ class SearchCommandIT {
     CommandRun run = search("--trials=1 --no-shrink --property=defaultTopicQueueNums=0");
     String directory = run.output().replaceFirst("(?s).*ordeal run --spec '?([^'\n]+).*", "$1");
 
-    assertThat(run.code()).as(run.output()).isEqualTo(2);
+    assertThat(run.code()).as(run.output()).isEqualTo(1);
     assertThat(run.output()).contains("not-serving on single", "defaultTopicQueueNums=0");
     assertThat(CommandRun.of("run", "--spec=" + directory, "--store=" + store).output())
         .contains("ended while the cluster was starting");
