@@ -44,7 +44,8 @@ public abstract class ThreadFault extends ProcessFault {
       super(
           "thread-error",
           "throws an OutOfMemoryError in one thread of a simulated broker",
-          FaultTraits.of(Trait.FAILS_THREAD, Trait.ENDS_PROCESS).worded("A thread of {nodes} ran out of memory {at}."),
+          FaultTraits.of(Trait.FAILS_THREAD, Trait.ENDS_PROCESS)
+              .worded("A thread of {nodes} ran out of memory {at}."),
           TrapEffect.ERROR);
     }
   }

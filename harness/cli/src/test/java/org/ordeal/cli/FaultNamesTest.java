@@ -20,7 +20,14 @@ class FaultNamesTest {
 
   /** Classes that say which faults to inject, and the table for older runs. */
   private static final Set<String> SCENARIOS =
-      Set.of("CacheTraining", "FaultDraw", "FirstPolicy", "MatrixCell", "TestCluster", "TestEvent", "Variants");
+      Set.of(
+          "CacheTraining",
+          "FaultDraw",
+          "FirstPolicy",
+          "MatrixCell",
+          "TestCluster",
+          "TestEvent",
+          "Variants");
 
   /**
    * Words that mean something else there: a system call, a step, a file, a chart, an observation.

@@ -29,8 +29,8 @@ import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 import org.ordeal.suite.policy.PlanContext.BuildName;
 import org.ordeal.suite.search.BugSearch;
 import org.ordeal.suite.search.SearchBudget;
-import org.ordeal.suite.search.SearchRequest;
 import org.ordeal.suite.search.SearchProgress;
+import org.ordeal.suite.search.SearchRequest;
 import org.ordeal.suite.search.SymptomRow;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +50,9 @@ import picocli.CommandLine.Option;
       "  ordeal search --system dist:build --time 8h --shard 2/4"
     })
 public final class SearchCommand extends Subcommand {
+  /** The system property that leaves all shrinking to a later call. */
+  private static final String NO_SHRINKING = "ordeal.search.noShrinking";
+
   private static final int PREVIEWED_TRIALS = 5;
   private static final Duration BETWEEN_LINES = Duration.ofSeconds(30);
 
@@ -109,17 +112,6 @@ public final class SearchCommand extends Subcommand {
       description = "This machine's share of the trials. Default: ${DEFAULT-VALUE}.")
   private String shard;
 
-  @Option(
-      names = "--jobs",
-      paramLabel = "N",
-      description = "Trials at once. Default: one for each processor and free GiB.")
-  private @Nullable Integer jobs;
-
-  @Option(
-      names = "--no-shrink",
-      description = "Spend all time on new trials. A later call can shrink.")
-  private boolean noShrink;
-
   @Option(names = "--dry-run", description = "Print the first trials, and start nothing.")
   private boolean dryRun;
 
@@ -132,8 +124,8 @@ public final class SearchCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    if (trials < 1 || (jobs != null && jobs < 1)) {
-      throw new UsageException("--trials and --jobs must be at least 1.");
+    if (trials < 1) {
+      throw new UsageException("--trials must be at least 1.");
     }
     if (dryRun) {
       refuse("has no effect with --dry-run", "--json");
@@ -142,11 +134,7 @@ public final class SearchCommand extends Subcommand {
     Console console = Console.of(spec, json);
     int processors = Runtime.getRuntime().availableProcessors();
     Testbed testbed =
-        console
-            .testbed()
-            .sideBySide(
-                jobs == null ? processors : Math.min(jobs, processors),
-                Machine.availableMebibytes().orElse(0L));
+        console.testbed().sideBySide(processors, Machine.availableMebibytes().orElse(0L));
     String name = SpecFile.systemName(system);
     SystemUnderTest build = resolve(testbed, name);
     String oldName = baseline == null ? "" : SpecFile.systemName(baseline);
@@ -193,7 +181,7 @@ public final class SearchCommand extends Subcommand {
     boolean interrupted = false;
     try {
       search.run(
-          new SearchBudget(Instant.now().plus(time), trials, !noShrink),
+          new SearchBudget(Instant.now().plus(time), trials, !Boolean.getBoolean(NO_SHRINKING)),
           (state, news) -> progress(console, state, news));
     } catch (InterruptedException asked) {
       interrupted = true;

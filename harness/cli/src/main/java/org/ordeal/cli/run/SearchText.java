@@ -18,8 +18,8 @@ import org.ordeal.suite.draw.Setting;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.search.SearchProgress;
 import org.ordeal.suite.search.SearchProgress.SearchEffort;
-import org.ordeal.suite.search.TrialStory;
 import org.ordeal.suite.search.SymptomRow;
+import org.ordeal.suite.search.TrialStory;
 
 /** The sentences of {@code ordeal search}. */
 final class SearchText {
@@ -128,7 +128,7 @@ final class SearchText {
               : "The baseline has every symptom too.";
       case UNKNOWN ->
           state.effort().acknowledged() == 0
- ? "No trial got as far as an acknowledged message."
+              ? "No trial got as far as an acknowledged message."
               : "No failure is certain, but some symptoms are undecided.";
     };
   }

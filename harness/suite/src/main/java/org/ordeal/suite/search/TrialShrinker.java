@@ -49,7 +49,8 @@ final class TrialShrinker {
           run -> run.withCluster(run.cluster().withGroups(1)),
           run -> run.withCluster(run.cluster().withNameServers(1)),
           run -> withLoad(run, run.load().workload(), null, null, run.load().shape().features()),
-          run -> withSteps(run, steps(run).stream().map(TrialShrinker::withoutAttributes).toList()));
+          run ->
+              withSteps(run, steps(run).stream().map(TrialShrinker::withoutAttributes).toList()));
 
   private final Set<String> fixed;
   private final ShrinkTest test;

@@ -244,7 +244,8 @@ class BugSearchTest {
           return make(scenario, system, id, folder);
         };
     Testbed testbed = new Testbed(_ -> {}, interruption);
-    try (BugSearch search = new BugSearch(request, BugSearchTest::trial, testbed, store, interrupted)) {
+    try (BugSearch search =
+        new BugSearch(request, BugSearchTest::trial, testbed, store, interrupted)) {
       assertThatThrownBy(() -> search.run(new SearchBudget(Instant.MAX, 3, false), (_, _) -> {}))
           .isInstanceOf(InterruptedException.class);
       assertThat(search.state().verdict()).isEqualTo(Verdict.UNKNOWN);

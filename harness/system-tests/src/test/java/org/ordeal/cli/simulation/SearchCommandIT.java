@@ -2,23 +2,24 @@ package org.ordeal.cli.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.ordeal.model.store.Documents;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import org.ordeal.cli.CommandRun;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.ordeal.history.FaultRecord;
-import org.ordeal.model.store.FileTree;
-import java.nio.file.Files;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.cli.CommandRun;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
+
 /** Whole searches, and the faults that only a search draws, on the simulated reference broker. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The simulation needs Linux.")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -44,11 +45,16 @@ class SearchCommandIT {
 
   @Test
   void shouldReportABuildThatDoesNotStartWithTheCommandThatReplaysIt() {
-    CommandRun run = search("--trials=1 --no-shrink --property=defaultTopicQueueNums=0");
+    CommandRun run = search("--trials=1 --property=defaultTopicQueueNums=0");
     String directory = run.output().replaceFirst("(?s).*ordeal run --spec '?([^'\n]+).*", "$1");
 
     assertThat(run.code()).as(run.output()).isEqualTo(1);
-    assertThat(run.output()).contains("not-serving on single", "defaultTopicQueueNums=0");
+    assertThat(run.output())
+        .contains(
+            "not-serving on single",
+            "Trial 0, shrunk",
+            "Set defaultTopicQueueNums=0.",
+            "Inject no fault.");
     assertThat(CommandRun.of("run", "--spec=" + directory, "--store=" + store).output())
         .contains("ended while the cluster was starting");
   }
@@ -75,7 +81,8 @@ class SearchCommandIT {
               [{"fault": "thread-error:leader", "durationMillis": 2000}]]}
             """);
     SimulatedTrial trial =
-        SimulatedTrial.of(store, "durability --topology=single --rate=20 --seed=1 --spec=" + rounds);
+        SimulatedTrial.of(
+            store, "durability --topology=single --rate=20 --seed=1 --spec=" + rounds);
 
     assertThat(trial.results().faults())
         .as(trial.command().output())
