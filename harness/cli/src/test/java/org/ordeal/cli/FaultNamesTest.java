@@ -18,16 +18,9 @@ import org.ordeal.faults.FaultRegistry;
 /** Fails if main code outside the module {@code faults} keeps a table of the names of faults. */
 class FaultNamesTest {
 
-  /** Classes that say which faults to inject, and the table for older runs. */
+  /** Classes that say which faults to inject, or which of those a policy has left out. */
   private static final Set<String> SCENARIOS =
-      Set.of(
-          "CacheTraining",
-          "FaultDraw",
-          "FirstPolicy",
-          "MatrixCell",
-          "TestCluster",
-          "TestEvent",
-          "Variants");
+      Set.of("CacheTraining", "FaultClass", "FaultDraw", "GuaranteePlanner", "Omissions", "RequiredFault", "FirstPolicy", "MatrixCell", "TestCluster", "TestEvent", "Variants");
 
   /**
    * Words that mean something else there: a system call, a step, a file, a chart, an observation.
@@ -38,7 +31,8 @@ class FaultNamesTest {
           "CaseRun restart",
           "Offsets reset",
           "NodeClock clock",
-          "LatencySection latency",
+          "Policy upgrade",
+"SummaryOverview latency",
           "RunTimeline latency",
           "Disturbances restart");
 

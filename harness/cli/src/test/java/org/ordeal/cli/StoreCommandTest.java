@@ -21,6 +21,6 @@ class StoreCommandTest {
     assertThat(damaged.code()).isEqualTo(1);
     assertThat(damaged.output().strip())
         .hasLineCount(1)
-        .contains("\"broken-epochs\"", "\"epoch-file\"");
+        .contains("\"broken-epochs\"", "epochFileCheckpoint");
   }
 }

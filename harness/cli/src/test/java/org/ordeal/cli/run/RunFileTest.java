@@ -67,7 +67,7 @@ class RunFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"exploration.json", "conformance.json", "run.json"})
-  void shouldNameACorruptFileOfAStore(String name) throws IOException {
+  void shouldCloseTheGateAndNameACorruptFileOfAStore(String name) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), "guarantees: [{}]");
     Path folder = directory.resolve("runs/x");
     Files.createDirectories(folder);
@@ -88,8 +88,8 @@ class RunFileTest {
               "--store=" + directory,
               directory.resolve("runs").toString());
 
-      assertThat(gate.code()).as("%s: %s", text, gate.output()).isEqualTo(64);
-      assertThat(gate.output()).contains(name).doesNotContain("org.ordeal");
+      assertThat(gate.code()).as("%s: %s", text, gate.output()).isEqualTo(1);
+assertThat(gate.output()).contains("damaged result", name).doesNotContain("org.ordeal");
     }
   }
 
