@@ -20,7 +20,18 @@ class FaultNamesTest {
 
   /** Classes that say which faults to inject, or which of those a policy has left out. */
   private static final Set<String> SCENARIOS =
-      Set.of("CacheTraining", "FaultClass", "FaultDraw", "GuaranteePlanner", "Omissions", "RequiredFault", "FirstPolicy", "MatrixCell", "TestCluster", "TestEvent", "Variants");
+      Set.of(
+          "CacheTraining",
+          "FaultClass",
+          "FaultDraw",
+          "GuaranteePlanner",
+          "Omissions",
+          "RequiredFault",
+          "FirstPolicy",
+          "MatrixCell",
+          "TestCluster",
+          "TestEvent",
+          "Variants");
 
   /**
    * Words that mean something else there: a system call, a step, a file, a chart, an observation.
@@ -32,7 +43,7 @@ class FaultNamesTest {
           "Offsets reset",
           "NodeClock clock",
           "Policy upgrade",
-"SummaryOverview latency",
+          "SummaryOverview latency",
           "RunTimeline latency",
           "Disturbances restart");
 

@@ -102,7 +102,10 @@ class SubjectsTest {
     assertThat(shipped).noneMatch(name -> name.contains("mutants"));
     String archive =
         Files.readString(HOME.resolve("harness/distribution/src/assembly/release.xml"));
-    assertThat(archive).contains("reference-broker/target/lib").doesNotContain("src/test");
+    // The manual links to the evidence of findings, which is data.
+    assertThat(archive.replace("src/test/findings/", ""))
+        .contains("reference-broker/target/lib")
+        .doesNotContain("src/test");
   }
 
   @Test

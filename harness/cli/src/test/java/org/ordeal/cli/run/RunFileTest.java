@@ -89,7 +89,7 @@ class RunFileTest {
               directory.resolve("runs").toString());
 
       assertThat(gate.code()).as("%s: %s", text, gate.output()).isEqualTo(1);
-assertThat(gate.output()).contains("damaged result", name).doesNotContain("org.ordeal");
+      assertThat(gate.output()).contains("damaged result", name).doesNotContain("org.ordeal");
     }
   }
 

@@ -85,11 +85,11 @@ public final class Secrets {
   }
 
   /** The characters of a text from one index up to another. */
-  private record Span(int from, int to) {}
+  private record SecretSpan(int from, int to) {}
 
   /** Finds the passwords inside a value. A server may log or store each of them on its own. */
-  private static List<Span> passwordsIn(String value) {
-    List<Span> passwords = new ArrayList<>();
+  private static List<SecretSpan> passwordsIn(String value) {
+    List<SecretSpan> passwords = new ArrayList<>();
     BARE.matcher(value).results().forEach(found -> passwords.add(lastGroup(found)));
     Matcher field = FIELD.matcher(value);
     // From the end of the name, since a field's value may have fields too.
@@ -102,12 +102,12 @@ public final class Secrets {
     return passwords;
   }
 
-  private static Span lastGroup(MatchResult match) {
+  private static SecretSpan lastGroup(MatchResult match) {
     int group = match.groupCount();
     while (match.group(group) == null) {
       group--;
     }
-    return new Span(match.start(group), match.end(group));
+    return new SecretSpan(match.start(group), match.end(group));
   }
 
   /** Returns properties in order of their names, with {@link #HIDDEN} for each secret. */
