@@ -1,5 +1,6 @@
 package org.ordeal.cli.run;
 
+import org.ordeal.history.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -127,7 +128,7 @@ final class SearchText {
               ? "No trial has shown a symptom."
               : "The baseline has every symptom too.";
       case UNKNOWN ->
-          state.effort().acknowledged() == 0
+          state.rows().stream().allMatch(row -> row.verdict() == Verdict.PASS)
               ? "No trial got as far as an acknowledged message."
               : "No failure is certain, but some symptoms are undecided.";
     };
