@@ -1,6 +1,5 @@
 package org.ordeal.cli.run;
 
-import org.ordeal.history.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.LossPlace;
 import org.ordeal.gate.Symptom;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.suite.draw.Setting;

@@ -12,6 +12,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.FaultScript;
@@ -231,6 +232,13 @@ public final class TrialSpace {
     return Math.min(0.5, CHANGED_SETTINGS / Math.max(1, switches));
   }
 
+  /** Returns the settings of the smallest store whose recovery is that of a large one. */
+  public static Map<String, String> smallestStore(SystemTraits system) {
+    Map<String, String> store = new TreeMap<>();
+    system.storeChoices().forEach(choice -> store.putAll(choice.alternatives().getFirst()));
+    return store;
+  }
+
   /**
    * Returns files that roll all the time. One trial in three has none, so that the plan gives it an
    * old store whose files expire.
@@ -239,9 +247,7 @@ public final class TrialSpace {
     if (random.nextInt(3) == 0) {
       return Map.of();
     }
-    Map<String, String> files = new TreeMap<>();
-    // The first alternative is the smallest store whose recovery is that of a large one.
-    plan.traits().storeChoices().forEach(choice -> files.putAll(choice.alternatives().getFirst()));
+    Map<String, String> files = new TreeMap<>(smallestStore(plan.traits()));
     boolean large = plan.workload().name().equals(ApplicationWorkload.NAME);
     int kibibytes = random.pick(large ? List.of(256, 1024) : List.of(64, 128, 256));
     files.put(HarnessSetting.COMMIT_LOG_FILES.key(), String.valueOf(kibibytes << 10));

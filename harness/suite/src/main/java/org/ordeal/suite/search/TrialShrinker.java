@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.Systems;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.LoadShape;
@@ -17,6 +20,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.run.ScriptStep;
+import org.ordeal.suite.draw.TrialSpace;
 
 /**
  * Takes parts out of a failing trial for as long as it still fails: first large pieces, then single
@@ -184,13 +188,24 @@ final class TrialShrinker {
         new LoadSpec(workload, load.time(), load.rate(), load.clients(), shape, false, null, null));
   }
 
-  private static List<String> settings(RunSpec run) {
-    return run.cluster().properties().keySet().stream().sorted().toList();
+  /**
+   * The settings of tiny files are one part. Without the others, recovery would look back over
+   * seconds of such a log instead of hours, and the trial would fail for that reason.
+   */
+  private static List<Set<String>> settings(RunSpec run) {
+    Set<String> names = new TreeSet<>(run.cluster().properties().keySet());
+    Set<String> ofFiles =
+        new TreeSet<>(TrialSpace.smallestStore(Systems.traits(run.system())).keySet());
+    ofFiles.retainAll(names);
+    names.removeAll(ofFiles);
+    return Stream.concat(names.stream().map(Set::of), Stream.of(ofFiles))
+        .filter(part -> !part.isEmpty())
+        .toList();
   }
 
-  private static RunSpec withSettings(RunSpec run, List<String> names) {
+  private static RunSpec withSettings(RunSpec run, List<Set<String>> parts) {
     Map<String, String> properties = new TreeMap<>(run.cluster().properties());
-    properties.keySet().retainAll(names);
+    properties.keySet().removeIf(name -> parts.stream().noneMatch(part -> part.contains(name)));
     return run.withCluster(run.cluster().withProperties(properties));
   }
 }

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
@@ -169,6 +171,28 @@ class BugSearchTest {
     assertThat(keptRuns())
         .singleElement()
         .matches(run -> run.endsWith(state.rows().getFirst().witness().directory()));
+  }
+
+  @Test
+  void shouldKeepTheSettingsOfTinyFilesTogetherAndThoseOfTheUser() throws Exception {
+    Map<String, String> needed =
+        Map.of(
+            "mappedFileSizeCommitLog",
+            "65536",
+            "commitLogRecoverMaxNum",
+            "100000",
+            "useABSLock",
+            "true");
+    Map<String, String> all = new TreeMap<>(trial(0).cluster().properties());
+    all.putAll(needed);
+    List<RunSpec> failing = new ArrayList<>();
+    TrialShrinker.ShrinkTest test =
+        run ->
+            run.cluster().properties().containsKey("mappedFileSizeCommitLog") && failing.add(run);
+    RunSpec large = trial(0).withCluster(trial(0).cluster().withProperties(all));
+
+    assertThat(new TrialShrinker(large, Set.of("useABSLock"), test, () -> true).shrink()).isTrue();
+    assertThat(failing.getLast().cluster().properties()).isEqualTo(needed);
   }
 
   @Test
