@@ -56,7 +56,10 @@ public final class Gate {
           .filter(this::counts)
           .forEach(symptom -> witnesses.putIfAbsent(symptom, one));
     }
-    experiment = new Experiment(plan, candidate, baseline, witnesses.size());
+    // A table of acknowledgements has dozens of cells, which chance hardly moves.
+    long symptoms =
+        witnesses.keySet().stream().filter(one -> one.symptom.harm() != Harm.BEHAVIOUR).count();
+    experiment = new Experiment(plan, candidate, baseline, Math.toIntExact(symptoms));
   }
 
   /**

@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
       "Decides by a policy whether a build may be released.",
       "Writes index.html, junit.xml and summary.md into the store, whatever the outcome.",
       "Exit code: 0 the gate is open; 1 it is closed, and the output says why; 2 interrupted; 64 the"
-          + " policy or a run is missing or corrupt."
+          + " policy is missing or wrong."
     },
     footer = {
       "  ordeal gate --init --system dist:build/rocketmq",

@@ -198,8 +198,11 @@ final class BuildGate {
         new TryId(
             scenario.id(), scenario.cluster(), -1, seed, found.startedAt(), found.directory());
     TryResult result = scenario.read(id, runs);
+    // Only a gate seals explorations and conformance results.
     boolean unsealed =
-        RunFormat.needsSeal(directory) && !Files.exists(directory.resolve(Seal.NAME));
+        scenario instanceof RunScenario
+            && RunFormat.needsSeal(directory)
+            && !Files.exists(directory.resolve(Seal.NAME));
     return unsealed && result.state() == TryState.COMPLETE
         ? new TryResult(
             id, TryState.DAMAGED, "Its seal is gone.", "", List.of(), result.occurrences())

@@ -26,6 +26,7 @@ import org.ordeal.gate.Standing;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.model.run.RunSpec.Servers;
@@ -131,6 +132,7 @@ final class RowText {
 
   private long permittedLosses() {
     return row.tries().stream()
+        .filter(one -> one.state() == TryState.COMPLETE)
         .flatMap(one -> one.occurrences().stream())
         .filter(
             one ->

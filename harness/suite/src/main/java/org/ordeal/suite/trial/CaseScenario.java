@@ -31,6 +31,7 @@ import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.Seal;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
@@ -124,7 +125,10 @@ public record CaseScenario(List<String> cases, @Nullable Map<String, String> pro
     var session =
         new ConformanceSession(testbed, order.system(), Objects.requireNonNull(properties), null);
     Path directory = RunDirectory.create(order.invocation().store(), "conformance").path();
-    testbed.interrupting(() -> session.compare(suite, directory, _ -> {})).write(directory);
+    ConformanceReport report =
+        testbed.interrupting(() -> session.compare(suite, directory, _ -> {}));
+    report.write(directory);
+    var _ = Seal.write(directory, report.verdict(), List.of(), List.of(ConformanceReport.FILE));
     return directory;
   }
 

@@ -28,6 +28,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.Seal;
 import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.trial.Scenario.TryOrder;
@@ -121,7 +122,14 @@ public record ImageScenario(Configuration configuration, long images) implements
         () -> {
           try {
             exploration.run(null, List.of());
-            return exploration.directory();
+            Path directory = exploration.directory();
+            var _ =
+                Seal.write(
+                    directory,
+                    ExplorationResults.read(directory).verdict(),
+                    List.of(),
+                    List.of(ExplorationResults.FILE));
+            return directory;
           } catch (IOException broken) {
             throw new UncheckedIOException(broken);
           }
