@@ -1,5 +1,6 @@
 package org.ordeal.cli;
 
+import java.util.Locale;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -102,6 +103,8 @@ public final class Main implements Callable<Integer> {
   }
 
   public static void main(String[] arguments) {
+// Numbers also go into patterns and files, which need ASCII digits.
+Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
     if (System.getProperty(ClusterCommand.CLIENT_LOG) == null) {
       System.setProperty(ClusterCommand.CLIENT_LOG, "org/ordeal/cli/no-client-log.xml");
     }

@@ -127,6 +127,9 @@ public final class RunCommand extends Subcommand {
         plan.needs().disks() == null
             ? Guarantees.withoutSyncFlush(plan.guarantee())
             : plan.guarantee();
+    if (spec.cluster().simulated()) {
+      console.log("The cluster is simulated: times are virtual, and say nothing about speed.");
+    }
     console.paragraph("Testing: " + tested.message());
     Testbed testbed = console.testbed().showing(progress).noting(notes);
     Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());

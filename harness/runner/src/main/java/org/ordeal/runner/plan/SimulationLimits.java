@@ -1,5 +1,6 @@
 package org.ordeal.runner.plan;
 
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 
 import java.util.Optional;
@@ -34,6 +35,12 @@ final class SimulationLimits {
     ClusterSpec spec = plan.spec();
     if (request.load().measuresSpeed()) {
       return Optional.of("a measurement of speed, since its code takes no time");
+    }
+    if (request.load().full() && request.load().rate() == null) {
+      return Optional.of("a full load without a rate, since it carries any load");
+    }
+    if (plan.traits().lineage() == Lineage.APACHE && plan.traits().release().matches("4\\.[0-8]\\..*")) {
+      return Optional.of("a release before 4.9");
     }
     if (spec.proxies() > 0) {
       return Optional.of("Apache's proxy");

@@ -28,7 +28,8 @@ class SimulatedRunTest {
     assertThat(first.results().faults()).isNotEmpty().allMatch(fault -> fault.tookEffect());
     assertThat(Files.mismatch(first.run().history(), again.run().history())).isNegative();
     assertThat(Files.mismatch(first.run().history(), other.run().history())).isNotNegative();
-    assertThat(first.run().report()).content().containsIgnoringCase("simulated");
+    assertThat(first.command().output()).contains("The cluster is simulated");
+assertThat(first.run().report()).content().containsIgnoringCase("simulated");
   }
 
   @Test
@@ -44,7 +45,9 @@ class SimulatedRunTest {
       textBlock =
           """
       durability --system=exec:true --topology=single                                            | exec:true
-      durability --warm-up=1m                                                                    | speed
+      durability --full-load | full load
+          --system=4.8.0 --topology=single durability | 4.9
+          durability --warm-up=1m                                                                    | speed
       --system=5.5.1 --topology=single --proxies=1                                    | proxy
       --system=5.5.1 --topology=single --faults=power-loss --property=storeType=defaultRocksDB | RocksDB
       """)
