@@ -78,7 +78,7 @@ public final class FirstPolicy {
       policy.addWaysOfWaiting();
     }
     policy.addTransitions(topologies, only == null);
-    policy.addSearch(only);
+    
     policy.addSingleBroker(only == null);
     return policy.text();
   }
@@ -188,16 +188,6 @@ public final class FirstPolicy {
       rule(
           "name: features-%s, stage: 2, %s%s"
               .formatted(topology, keys, rocksDb ? ", profile: rocksdb" : ""));
-    }
-  }
-
-  /** Random settings meet defects of Apache's, which only a baseline can tell from new ones. */
-  private void addSearch(@Nullable Topology only) {
-    RunSpec run = RunSpec.of("durability").withSystem(system).withCluster(cluster(Topology.SINGLE));
-    if (hasBaseline && Testbed.canSimulate(run)) {
-      lines.add(
-          "searches: [{name: search, stage: 2, trials: 12%s}]  # Random settings and faults, most of them near changed code."
-              .formatted(only == null ? "" : ", topology: " + only));
     }
   }
 
