@@ -1,11 +1,11 @@
 package org.ordeal.cli;
 
-import java.util.Locale;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
@@ -103,8 +103,8 @@ public final class Main implements Callable<Integer> {
   }
 
   public static void main(String[] arguments) {
-// Numbers also go into patterns and files, which need ASCII digits.
-Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+    // Numbers also go into patterns and files, which need ASCII digits.
+    Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
     if (System.getProperty(ClusterCommand.CLIENT_LOG) == null) {
       System.setProperty(ClusterCommand.CLIENT_LOG, "org/ordeal/cli/no-client-log.xml");
     }

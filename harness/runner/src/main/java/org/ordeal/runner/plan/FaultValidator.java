@@ -155,7 +155,8 @@ public record FaultValidator(
   private static String remedy(FaultRequirement need) {
     return switch (need) {
       case DISK -> "'ordeal doctor' says whether this machine can mount one (FUSE).";
-      case DISK_LINK -> "The simulation has none. 'ordeal doctor' says whether this machine can mount one (FUSE).";
+      case DISK_LINK ->
+          "The simulation has none. 'ordeal doctor' says whether this machine can mount one (FUSE).";
       case CLOCK ->
           "This build has no library that shifts a clock on this processor; install a C compiler"
               + " and build Ordeal here.";

@@ -1,6 +1,5 @@
 package org.ordeal.runner.plan;
 
-import org.ordeal.model.configuration.SystemTraits.Lineage;
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.StoreChoice;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.RunSpec;
 
@@ -39,7 +39,8 @@ final class SimulationLimits {
     if (request.load().full() && request.load().rate() == null) {
       return Optional.of("a full load without a rate, since it carries any load");
     }
-    if (plan.traits().lineage() == Lineage.APACHE && plan.traits().release().matches("4\\.[0-8]\\..*")) {
+    if (plan.traits().lineage() == Lineage.APACHE
+        && plan.traits().release().matches("4\\.[0-8]\\..*")) {
       return Optional.of("a release before 4.9");
     }
     if (spec.proxies() > 0) {

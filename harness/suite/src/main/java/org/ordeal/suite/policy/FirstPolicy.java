@@ -78,7 +78,7 @@ public final class FirstPolicy {
       policy.addWaysOfWaiting();
     }
     policy.addTransitions(topologies, only == null);
-    
+
     policy.addSingleBroker(only == null);
     return policy.text();
   }

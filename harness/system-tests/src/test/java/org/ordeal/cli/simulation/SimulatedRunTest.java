@@ -29,7 +29,7 @@ class SimulatedRunTest {
     assertThat(Files.mismatch(first.run().history(), again.run().history())).isNegative();
     assertThat(Files.mismatch(first.run().history(), other.run().history())).isNotNegative();
     assertThat(first.command().output()).contains("The cluster is simulated");
-assertThat(first.run().report()).content().containsIgnoringCase("simulated");
+    assertThat(first.run().report()).content().containsIgnoringCase("simulated");
   }
 
   @Test

@@ -87,7 +87,10 @@ final class SimulationWorker {
         List.of("-cp", Machine.classPath(NodeProgram.ownClassPath()), WorkerMain.class.getName()));
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     // The system properties among the options of nodes apply to simulated nodes, too.
-builder.environment().keySet().removeIf(name -> !name.matches("PATH|LANG|LC_ALL|ORDEAL_\\w+_JAVA_OPTIONS"));
+    builder
+        .environment()
+        .keySet()
+        .removeIf(name -> !name.matches("PATH|LANG|LC_ALL|ORDEAL_\\w+_JAVA_OPTIONS"));
     process = builder.redirectError(errors().toFile()).start();
     orders = new ObjectOutputStream(process.getOutputStream());
     events = process.inputReader(StandardCharsets.UTF_8);
