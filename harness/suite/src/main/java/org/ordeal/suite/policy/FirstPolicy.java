@@ -35,7 +35,6 @@ public final class FirstPolicy {
 
   private final String system;
   private final SystemTraits traits;
-  private final boolean hasBaseline;
   private final List<String> lines = new ArrayList<>();
 
   private FirstPolicy(String system) {
@@ -47,7 +46,6 @@ public final class FirstPolicy {
         traits.lineage() == Lineage.APACHE && !Scope.names("rocketmq", system)
             ? Systems.resolve(system, _ -> {}).release()
             : "";
-    hasBaseline = !release.isEmpty();
     lines.add(
         release.isEmpty()
             ? "# baseline: rocketmq:VERSION  # Your last release. Without one, every failure closes the gate."
