@@ -14,16 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulatedApacheIT {
   @TempDir private Path directory;
 
-  /** Their releases differ, so one worker also holds several builds. */
-  @ParameterizedTest
-  @ValueSource(strings = {"separated-master", "dledger-unsynced", "failed-sync"})
-  void shouldShowAFinding(String id) throws IOException {
-    SimulatedTrial trial = SimulatedTrial.of(directory, "--seed=1 --spec=defect:" + id);
-
-    assertThat(trial.command().code()).as(trial.command().output()).isEqualTo(1);
-    assertThat(trial.command().output()).contains("(" + id + ")");
-  }
-
   @Test
   void shouldGiveTheSameHistoryInAColdJvmWithoutTheShortcut()
       throws IOException, InterruptedException {

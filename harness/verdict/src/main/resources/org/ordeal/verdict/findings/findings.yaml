@@ -159,6 +159,7 @@
     effect: Two of three brokers return from a power loss without their newest messages, and elect one of themselves. The third broker still has these messages, but truncates its log to match the new leader.
     cause: DLedger syncs neither entries nor votes before it answers.
     seen: Seen in 5 of 20 runs of 5.1.0, and 3 of 43 of 5.5.0.
+    simulated: true
     run:
       system: rocketmq:5.1.0
       cluster: {topology: dledger, flush: sync, nameServers: 1}
@@ -200,6 +201,7 @@
     effect: The leader is down, and a broker returns without its disk. It elects a broker that lags. The former leader then truncates acknowledged messages.
     cause: "`DLedgerLeaderElector.handleVote` compares only the terms and the ends of the logs. Raft requires that a member never forgets an entry, and DLedger does not notice a member that has lost all entries."
     seen: Seen in 2 of 2 runs.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: dledger, flush: sync, nameServers: 1}
@@ -358,6 +360,7 @@
     effect: A POP consumer does not acknowledge a message, and the invisible time ends while the master has too few slaves. The consumer group never gets the message again.
     cause: The store refuses the write to the retry topic. `PopReviveService.rePutCK` then writes a checkpoint in order to try again later, and ignores that the store refuses this write too.
     seen: One run dropped 37 retries.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: controller, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
@@ -506,6 +509,7 @@
     effect: A broker whose disk is over 90 % full never delivers the timers that come due.
     cause: Since apache/rocketmq#8980, `TimerMessageStore` gives up after three tries. The checkpoint of a pop is a timer too (`PopMessageProcessor.buildCkMsg`), so a popped message that was not acknowledged may never come again.
     seen: Each of two runs dropped 26 timers.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, flush: sync, nameServers: 1}
@@ -628,6 +632,7 @@
     effect: A message is delivered before its time, without any fault.
     cause: The delivery time is rounded down to a whole second. The default store makes up for that by waiting one second, but `Timeline` reads one second ahead.
     seen: In one run, 168 of 203 came early.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, nameServers: 1, properties: {timerRocksDBEnable: "true", timerStopEnqueue: "true"}}
@@ -870,6 +875,7 @@
     effect: The broker stops delivering timer messages and the retries of POP consumers. It fills its heap, and does so again after every restart.
     cause: "`TimerMessageStore.recover` keeps slots of the wheel that point beyond the timer log's end. New entries close a loop, which `dequeue` follows for ever."
     seen: Seen in a default run, and with a slow timer log.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, nameServers: 1}
@@ -1001,6 +1007,7 @@
 
       So `commitMessage` does not find the half message. The answer is a one-way request, and the producer does not learn of the error. The next check writes another copy, and fails in the same way.
     seen: A producer answered 66 checks of one message with a commit, and the broker ignored them all. In the run below, 3 committed transactions had no message. With ASYNC_FLUSH, a similar run passed, but a message needed 7 checks.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, flush: sync, nameServers: 1, properties: {transientStorePoolEnable: "true"}}
@@ -1107,6 +1114,7 @@
     effect: After a disk error, the broker starts without its topics or consumer groups.
     cause: "`ConfigManager.persist` renames the file to be the backup, writes a new file, and ignores errors. After the second failure, the file and its backup are both empty."
     seen: Seen in three runs.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, nameServers: 1}
@@ -1202,6 +1210,7 @@
     effect: Synced messages become unreadable if the power fails within 30 s after a kill, and the log has just begun a new file.
     cause: "`ConsumeQueue.recover` treats entries that are only in the page cache as synced. The checkpoint then moves past them, so the next recovery does not rebuild them."
     seen: With small files and idle queues, it hid 65 of 193 messages. In one run with DLedger, it hid 116 of 282.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single, nameServers: 1, properties: {mappedFileSizeCommitLog: "262144"}}
@@ -1690,6 +1699,7 @@
     effect: The master loses power or its disk, and returns with a shorter log than its slave. From then on, the two brokers serve different messages at the same offsets. A master that must wait for this slave acknowledges nothing.
     cause: "`DefaultHAConnection` resumes replication at any offset that the slave reports, and nothing truncates the slave's log."
     seen: Seen in 49 of 54 runs.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: sync-master, flush: sync, nameServers: 1}
@@ -1860,6 +1870,7 @@
 
       The broker then joins the new leader. DLedger truncates the uncommitted entries and writes other messages at their positions, but nothing truncates the queues. The stale queue entries now point to those other messages, and occupy the offsets of acknowledged messages. Consumers see this when they read from that broker, at the latest when it leads again.
     seen: Seen in 5 of 6 runs of 5.5.0, and in runs of 5.5.1.
+    simulated: true
     run:
       system: rocketmq:5.5.0
       cluster: {topology: dledger, flush: sync}
@@ -1934,6 +1945,7 @@
 
       If the synced part of the consume queues reaches beyond that position, the broker truncates the queues there. It then resumes dispatching at DLedger's committed position, which is further on. The messages between the two positions stay in the log, but no queue points to them.
     seen: Seen in 2 runs; in the first, two brokers each hid 79 messages. Seen under load in a default run that killed all brokers.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: dledger, nameServers: 1, properties: {flushConsumeQueueThoroughInterval: "1000"}}
@@ -2029,6 +2041,7 @@
     effect: A broker truncates its log and is later restarted, even cleanly. It then never serves some new messages.
     cause: "`ConsumeQueue.truncateDirtyLogicFiles` does not erase entries, and `recover` reads them again. They take the place of new entries."
     seen: One run had 30 such messages. Apache's store class alone revives them too.
+    simulated: true
     run:
       system: rocketmq:5.5.1
       cluster: {topology: controller, flush: sync, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
@@ -2163,6 +2176,7 @@
     effect: The request that deletes a group creates it again.
     cause: "`LiteMetadataUtil.isLiteGroupType` uses a lookup that creates missing groups."
     seen: Seen in 4 of 4 runs.
+    simulated: true
     run:
       system: rocketmq:5.5.0
       cluster: {topology: single}
@@ -2206,6 +2220,7 @@
     effect: Topics and groups that were created in the last 12 s are gone, and their messages are unreadable. Topics and groups that were deleted in that time come back.
     cause: "`SlaveSynchronize` polls the leader's list, and takes even an older one. After an election, a DLedger follower may poll nothing for 30 s, until it registers again. A deposed leader also acknowledges changes while a NameServer still names it as the master, because `AdminBrokerProcessor` does not check the role. Nobody copies these changes."
     seen: Seen in 3 of 3 runs.
+    simulated: true
     run:
       system: rocketmq:5.5.0
       cluster: {topology: controller, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
@@ -2252,6 +2267,7 @@
     effect: Consumers get an unacknowledged message, which a power loss then erases. A committed or delayed message comes again, but at another offset.
     cause: In controller mode, `CommitLog.getConfirmOffset` ignores the synced position. Before 5.3.0 (apache/rocketmq#8239), the other modes ignored it too.
     seen: Seen in 4 of 6 runs.
+    simulated: true
     run:
       system: rocketmq:5.5.0
       cluster: {topology: controller, flush: sync, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
