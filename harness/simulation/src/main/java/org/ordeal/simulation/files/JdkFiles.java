@@ -231,4 +231,7 @@ public final class JdkFiles {
 
   @Reaches("sun/nio/fs/UnixFileStoreAttributes.f_bavail")
   public static native void setUsableBlocks(Object attributes, long blocks);
+
+  @Reaches("sun/nio/fs/UnixFileAttributes.st_mtime_sec")
+  public static native long modifiedSeconds(Object attributes);
 }

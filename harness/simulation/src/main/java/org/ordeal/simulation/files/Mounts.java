@@ -36,10 +36,15 @@ public final class Mounts {
    */
   public record TrialPath(Mounts mounts, @Nullable DiskModel disk, String path) {
 
-    /** Returns the time of its last change in nanoseconds since 1970; without a disk, now. */
-    public long modifiedNanos() {
+    /**
+     * Returns the time of its last change in nanoseconds since 1970. Without a disk that is now,
+     * unless a program has set an earlier time.
+     *
+     * @param realNanos that of the real file
+     */
+    public long modifiedNanos(long realNanos) {
       long now = Kernel.ORIGIN_MILLIS * 1_000_000 + SimulatedThread.caller().kernel().nanos();
-      return disk == null ? now : disk.modifiedNanos(path).orElse(now);
+      return disk == null ? Math.min(now, realNanos) : disk.modifiedNanos(path).orElse(now);
     }
 
     public long freeBytes() {

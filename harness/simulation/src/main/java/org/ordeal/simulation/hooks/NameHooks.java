@@ -254,13 +254,13 @@ public final class NameHooks {
   public static long modifiedMillis(Object system, File file) {
     long real = JdkFiles.modifiedMillis(system, file);
     TrialPath found = real == 0 ? null : Mounts.find(file.getPath());
-    return found == null ? real : found.modifiedNanos() / 1_000_000;
+    return found == null ? real : found.modifiedNanos(real * 1_000_000) / 1_000_000;
   }
 
   @Intercepts("java/io/UnixFileSystem.setLastModifiedTime0")
   public static boolean setModifiedMillis(Object system, File file, long millis) {
     TrialPath found = Mounts.find(file.getPath());
-    return found == null
+    return (found == null || found.disk() == null)
         ? JdkFiles.setModifiedMillis(system, file, millis)
         : tryChange(
             found, (disk, path) -> disk.setModified(path, millis * 1_000_000), file::exists);
@@ -297,7 +297,7 @@ public final class NameHooks {
   private static void date(Path path, Object attributes) {
     TrialPath found = Mounts.find(path.toString());
     if (found != null) {
-      long nanos = found.modifiedNanos();
+      long nanos = found.modifiedNanos(JdkFiles.modifiedSeconds(attributes) * 1_000_000_000);
       JdkFiles.setModifiedSeconds(attributes, nanos / 1_000_000_000);
       JdkFiles.setModifiedNanos(attributes, nanos % 1_000_000_000);
     }

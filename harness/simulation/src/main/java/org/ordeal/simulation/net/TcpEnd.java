@@ -95,7 +95,11 @@ final class TcpEnd extends MemorySocket {
     }
     TcpEnd accepted = new TcpEnd(listener.process);
     accepted.local = listener.local;
-    accepted.remote = local;
+    // A listener learns the address of its peer, and no name.
+    InetSocketAddress own = Objects.requireNonNull(local);
+    accepted.remote =
+        new InetSocketAddress(
+            InetAddress.ofLiteral(own.getAddress().getHostAddress()), own.getPort());
     accepted.connected = true;
     accepted.peer = this;
     peer = accepted;

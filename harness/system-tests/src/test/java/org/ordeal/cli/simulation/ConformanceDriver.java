@@ -1,8 +1,10 @@
 package org.ordeal.cli.simulation;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.simulation.worker.WorkerMain;
@@ -23,7 +25,16 @@ public final class ConformanceDriver implements BiConsumer<String, BiConsumer<St
         ConformanceSuite.of(order.areas()).possibleFor(order.build().name(), true);
     try (RunningCluster cluster =
         Targets.launch(order.build().system(), Map.of(), WorkerMain.ROOT, _ -> {})) {
-      suite.run(Targets.of(cluster), each -> events.accept(each.id(), each.outcome().word()));
+      Thread.sleep(Duration.ofSeconds(5)); // The recorded broker had taken seconds to start.
+      suite.run(
+          Targets.of(cluster),
+          each ->
+              events.accept(
+                  each.id(),
+                  each.outcome().word()
+                      + each.essentials().stream()
+                          .map(difference -> " " + difference)
+                          .collect(Collectors.joining())));
     } catch (ClusterException | InterruptedException failed) {
       throw new IllegalStateException(failed);
     }

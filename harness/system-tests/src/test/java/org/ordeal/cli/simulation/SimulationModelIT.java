@@ -34,6 +34,7 @@ class SimulationModelIT {
   void shouldAnswerConformanceCasesAsARealBrokerDid() throws InterruptedException {
     JavaBuild build = JavaBuild.of(Systems.resolve(SYSTEM, _ -> {})).orElseThrow();
     List<String> areas = new ArrayList<>(ConformanceSuite.areaNames());
+
     areas.remove("sequences"); // generated, and held to a model instead of recorded answers
     areas.remove("mqadmin"); // Apache's tool is a child process
     String request = Documents.text(new ConformanceDriver.Comparing(build, areas));
