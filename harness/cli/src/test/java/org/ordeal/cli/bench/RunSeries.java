@@ -11,13 +11,17 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.cli.CommandRun;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Results;
 import org.ordeal.model.store.RunDirectory;
 
 /**
@@ -52,9 +56,19 @@ public final class RunSeries {
     if (command.code() > 2) {
       throw new IOException(options + " gave no verdict: " + command.output());
     }
-    RunDirectory run = RunDirectory.existing(store.resolve("latest"));
-    var results = run.readResults();
-    byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(run.history()));
+    int faults = 0;
+    long lost = 0;
+    MessageDigest hash = MessageDigest.getInstance("SHA-256");
+    // Rounds go on with a new cluster after one that is damaged.
+    try (Stream<Path> files = Files.find(store, 3, (file, _) -> file.endsWith("results.json"))) {
+      for (Path file : files.sorted().toList()) {
+        RunDirectory run = RunDirectory.existing(Objects.requireNonNull(file.getParent()));
+        Results results = run.readResults();
+        faults += (int) results.faults().stream().filter(FaultRecord::tookEffect).count();
+        lost += results.messages().lost();
+        hash.update(Files.readAllBytes(run.history()));
+      }
+    }
     String defects =
         DEFECT
             .matcher(command.output())
@@ -65,9 +79,9 @@ public final class RunSeries {
     return "%d %d %d %s [%s] %s"
         .formatted(
             command.code(),
-            results.faults().stream().filter(fault -> fault.tookEffect()).count(),
-            results.messages().lost(),
-            HexFormat.of().formatHex(hash, 0, 8),
+            faults,
+            lost,
+            HexFormat.of().formatHex(hash.digest(), 0, 8),
             defects,
             options);
   }
