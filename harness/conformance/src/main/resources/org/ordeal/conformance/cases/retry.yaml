@@ -117,6 +117,7 @@ cases:
     - sendBack: {offset: $sent.position, delayLevel: -1}
     - showTopic: {topic: $dlq}
     - pull: {topic: $dlq}
+      until: {messages: "1"}
     expect: [0, 0, {code: 0, readQueueNums: 1, writeQueueNums: 1, perm: 6}, {code: 0, messages: 1, reconsumeTimes: 1}]
   back-field-missing:
     shows: Giving back needs the position, the group and the delay level. The other fields are optional.
