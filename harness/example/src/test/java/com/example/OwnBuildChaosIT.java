@@ -149,7 +149,7 @@ class OwnBuildChaosIT {
 
     assertThat(build.exitCode()).isOne();
     assertThat(build.errors())
-        .contains("The gate is closed", "sync-flush-survives-power-loss", "lost");
+        .contains("The gate is closed", "sync-flush-survives-power-loss", "Lost");
     assertThat(build.output()).doesNotContain("\tat ", "    at ");
     assertThat(report()).content().contains("<failure");
     assertThat(project.resolve("target/ordeal/index.html"))
