@@ -53,7 +53,9 @@ public record ClusterSpec(
     /** Small heaps, and an optimizing compiler that begins late. */
     HEAVY_LOAD,
     /** G1, large heaps and all compilers, as in production. */
-    SPEED
+    SPEED,
+    /** No flags that matter: all nodes run in the JVM of the simulation. */
+    SIMULATED
   }
 
   /** Most brokers that one cluster can have, in all groups together. */

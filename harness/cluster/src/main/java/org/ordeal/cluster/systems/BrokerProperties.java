@@ -96,7 +96,8 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
       if (apache || (plain && spec.nodes() > 1)) {
         settings.putAll(HarnessSetting.SLAVE_READS.settings());
       }
-      if (apache) {
+      // A spinning thread costs the simulation little, and each write of the metrics much.
+      if (apache && spec.jvms() != ClusterSpec.JvmProfile.SIMULATED) {
         settings.putAll(HarnessSetting.TRANSACTION_METRICS.settings());
       }
     }

@@ -71,6 +71,7 @@ import org.ordeal.workloads.control.Request;
  * cannot be combined.
  *
  * @param request what was asked for
+ * @param traits of the system
  * @param workload what clients do
  * @param spec the cluster that is wanted
  * @param timetable the faults
@@ -81,6 +82,7 @@ import org.ordeal.workloads.control.Request;
  */
 public record RunPlan(
     RunSpec request,
+    SystemTraits traits,
     Workload workload,
     ClusterSpec spec,
     Timetable timetable,
@@ -204,6 +206,7 @@ public record RunPlan(
     return SimulationLimits.checked(
         new RunPlan(
             request,
+            Systems.traits(request.system()),
             workload,
             spec(old.imposedOn(request), workload, store),
             timetable,
@@ -314,11 +317,6 @@ public record RunPlan(
     return request.rollout() == null
         ? spec
         : spec(store().imposedOn(request.rolledOut()), workload, store().properties());
-  }
-
-  /** Returns how the system behaves. */
-  public SystemTraits traits() {
-    return Systems.traits(request.system());
   }
 
   /** Returns the topics and queues of the load, in these broker groups. */
@@ -525,11 +523,22 @@ public record RunPlan(
     if (clients < 1) {
       throw new UsageException("--clients %d would send nothing; give 1 to 20.".formatted(clients));
     }
-    int rate = Objects.requireNonNullElse(request.load().rate(), 0);
-    JvmProfile small =
-        request.load().full() || rate > MODEST_RATE ? JvmProfile.HEAVY_LOAD : JvmProfile.LIGHT_LOAD;
+
     return new NodeSettings(request.cluster(), Systems.traits(request.system()), properties)
-        .cluster(clients, request.load().measuresSpeed() ? JvmProfile.SPEED : small);
+        .cluster(clients, jvms(request));
+  }
+
+  private static JvmProfile jvms(RunSpec request) {
+    if (request.cluster().simulated()) {
+      return JvmProfile.SIMULATED;
+    }
+    if (request.load().measuresSpeed()) {
+      return JvmProfile.SPEED;
+    }
+    int rate = Objects.requireNonNullElse(request.load().rate(), 0);
+    return request.load().full() || rate > MODEST_RATE
+        ? JvmProfile.HEAVY_LOAD
+        : JvmProfile.LIGHT_LOAD;
   }
 
   private static void checkControllers(ClusterSpec spec, Schedule schedule) {

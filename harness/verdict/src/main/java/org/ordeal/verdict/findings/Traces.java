@@ -1,21 +1,15 @@
 package org.ordeal.verdict.findings;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -32,15 +26,13 @@ public final class Traces {
   static final Pattern BUG =
       Pattern.compile("\\[BUG](?! ConsumerGroup)(?<words>[a-zA-Z ,.!=']{0,150}[a-zA-Z])");
 
-  private static final int MAX_MATCHES = 1000;
-
   private static final int WINDOW_LINES = 1000;
 
   private Traces() {}
 
   /**
-   * Returns the first match of each signature's trace, or up to {@value #MAX_MATCHES} of one with
-   * named groups. A log that cannot be read has none.
+   * Returns the first match of each signature's trace, or up to {@value TraceSearch#MAX_MATCHES} of
+   * one with named groups. A log that cannot be read has none.
    *
    * @param node its directory
    */
@@ -73,34 +65,25 @@ public final class Traces {
   }
 
   private static List<String> in(Path node, Stream<Pattern> traces) {
-    List<Pattern> sought = new ArrayList<>(traces.toList());
-    Map<Pattern, Set<String>> found = new HashMap<>();
-    sought.forEach(trace -> found.put(trace, new HashSet<>()));
+    Map<String, TraceSearch> searches = new LinkedHashMap<>();
+    traces.forEach(trace -> searches.computeIfAbsent(trace.pattern(), _ -> new TraceSearch(trace)));
     try (Stream<Path> files = Files.walk(node.resolve("logs"))) {
       for (Path file : files.filter(path -> path.toString().endsWith(".log")).toList()) {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
           // A thread that spins writes the same line many thousand times a second.
           lines
               .gather(Gatherers.windowFixed(WINDOW_LINES))
-              .flatMap(window -> window.stream().distinct())
+              .map(window -> window.stream().distinct().toList())
               .forEach(
-                  line ->
-                      sought.removeIf(
-                          trace -> take(trace.matcher(line), requireNonNull(found.get(trace)))));
+                  window -> {
+                    String text = String.join("\n", window);
+                    searches.values().forEach(search -> search.read(window, text));
+                  });
         }
       }
     } catch (IOException | UncheckedIOException unreadable) {
       // Its failures then count as new.
     }
-    return found.values().stream().flatMap(Set::stream).distinct().sorted().toList();
-  }
-
-  /** Keeps a match, and returns whether the search for this trace is over. */
-  private static boolean take(Matcher trace, Set<String> found) {
-    boolean matches = trace.find();
-    if (matches) {
-      found.add(trace.group());
-    }
-    return matches && (trace.namedGroups().isEmpty() || found.size() >= MAX_MATCHES);
+    return searches.values().stream().flatMap(TraceSearch::matches).distinct().sorted().toList();
   }
 }

@@ -21,6 +21,7 @@ public enum RocketmqPolicy implements LoadPolicy {
       Set.of(
           "com/lmax/disruptor/BatchEventProcessor.run",
           "com/lmax/disruptor/BatchEventProcessor.processEvents",
+          "org/apache/rocketmq/broker/transaction/TransactionMetricsFlushService.run",
           "org/apache/rocketmq/broker/transaction/queue/TransactionalOpBatchService.run",
           "org/apache/rocketmq/store/DefaultMessageStore$ReputMessageService.doReput");
 

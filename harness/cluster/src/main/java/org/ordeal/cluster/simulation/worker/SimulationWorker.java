@@ -91,6 +91,8 @@ final class SimulationWorker {
         .environment()
         .keySet()
         .removeIf(name -> !name.matches("PATH|LANG|LC_ALL|ORDEAL_\\w+_JAVA_OPTIONS"));
+    // Each start of a broker clears 38 MB for its timer wheel, which is slow in small pages.
+    builder.environment().put("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
     process = builder.redirectError(errors().toFile()).start();
     orders = new ObjectOutputStream(process.getOutputStream());
     events = process.inputReader(StandardCharsets.UTF_8);
