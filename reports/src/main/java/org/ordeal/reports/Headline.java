@@ -61,13 +61,20 @@ public record Headline(String what, String who, @Nullable Failure failure) {
                   .and(skipsAndStaleReads(results))
                   .and(results.testedFlush() ? "" : FLUSH_UNTESTED));
       case FAIL -> ofFailures(results);
-      case UNKNOWN ->
-          List.of(
-              new Headline(
-                  "This run proves nothing"
-                      + (results.starved() ? ": the machine was too busy" : ""),
-                  ""));
+      case UNKNOWN -> ofUnknown(results);
     };
+  }
+
+  /** A loss that was seen is news, whatever else the run has left open. */
+  private static List<Headline> ofUnknown(Results results) {
+    Headline open =
+        new Headline(
+            "This run proves nothing" + (results.starved() ? ": the machine was too busy" : ""),
+            "");
+    MessageCounts messages = results.messages();
+    return messages.lost() == 0
+        ? List.of(open)
+        : List.of(open, of(AnomalyKind.LOST, messages.lost(), messages.acknowledged()));
   }
 
   static Headline of(AnomalyKind kind, long count, long acknowledged) {

@@ -57,6 +57,14 @@ final class HeadlineTest {
   }
 
   @Test
+  void shouldTellALossOfAnUnknownRun() {
+    assertThat(Headline.all(results(Verdict.UNKNOWN, Map.of("lost", 55L), Obligations.NONE)))
+        .extracting(Headline::what)
+        .containsExactly("This run proves nothing", "55 of 3,307 acknowledged messages were lost");
+    assertThat(Headline.all(results(Verdict.UNKNOWN, Map.of(), Obligations.NONE))).hasSize(1);
+  }
+
+  @Test
   void shouldTellAPermittedLossAfterTheFailure() {
     Obligations waived =
         new Obligations(
