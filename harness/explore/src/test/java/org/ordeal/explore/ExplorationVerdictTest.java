@@ -2,7 +2,6 @@ package org.ordeal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,29 +139,31 @@ class ExplorationVerdictTest {
       delimiter = '|',
       textBlock =
           """
-          FAIL | rocketmq:5.5.1 | a=b | it is so even without a crash: an acknowledged message is not found by its key
-          PASS | rocketmq:5.5.1 | messageIndexEnable=false | it is so even without a crash: an acknowledged message is not found by its key
-          PASS | exec:broker | a=b | it is so even without a crash: an acknowledged message is not found by its key
-          FAIL | dist:gone | a=b | it is so even without a crash: a delayed message is delivered before its time
-          PASS | rocketmq:4.9.7 | a=b | it is so even without a crash: a delayed message is delivered before its time
-          FAIL | rocketmq:5.5.1 | a=b | it is so even without a crash: an uncommitted half message is delivered
-          FAIL | reference | a=b | the broker refused every such request: HALF
-          PASS | rocketmq:5.5.1 | rejectTransactionMessage=true | the broker refused every such request: HALF
-          PASS | rocketmq:5.5.1 | timerWheelEnable=false | the broker refused every such request: TIMER
+          FAIL | rocketmq:5.5.1 | a=b | NOT_FOUND_BY_KEY
+          PASS | rocketmq:5.5.1 | messageIndexEnable=false | NOT_FOUND_BY_KEY
+          PASS | exec:broker | a=b | NOT_FOUND_BY_KEY
+          FAIL | dist:gone | a=b | EARLY_DELIVERY
+          PASS | rocketmq:4.9.7 | a=b | EARLY_DELIVERY
+          FAIL | rocketmq:5.5.1 | a=b | UNCOMMITTED_VISIBLE
+          FAIL | reference | a=b | HALF
+          PASS | rocketmq:5.5.1 | rejectTransactionMessage=true | HALF
+          PASS | rocketmq:5.5.1 | timerWheelEnable=false | TIMER
           """)
-  void shouldFailAStoredExplorationThatDroppedAnOwedFeature(
-      Verdict verdict, String system, String setting, String note, @TempDir Path directory)
-      throws IOException {
+  void shouldFailABrokerThatLacksAnOwedFeature(
+      Verdict verdict, String system, String setting, String lacking) {
     ExploredBroker broker =
         broker(system, Map.of(setting.split("=", 2)[0], setting.split("=", 2)[1]));
-    Documents.write(
-        directory.resolve(ExplorationResults.FILE),
-        ExplorationResults.of(
-            broker, ENOUGH, List.of(), List.of(), List.of("Not tested, since " + note + ".")));
+    List<FailureGroup> missing =
+        broker
+            .spec()
+            .missingFeatures(
+                kind -> kind.name().equals(lacking), type -> type.name().equals(lacking));
 
-    ExplorationResults read = ExplorationResults.read(directory);
-    assertThat(read.verdict()).isEqualTo(verdict);
-    assertThat(read.groups()).allMatch(group -> group.fails() && group.known() == null);
+    ExplorationResults results =
+        ExplorationResults.of(broker, ENOUGH, missing, List.of(), List.of());
+
+    assertThat(results.verdict()).isEqualTo(verdict);
+    assertThat(results.groups()).allMatch(group -> group.fails() && group.known() == null);
   }
 
   @Test

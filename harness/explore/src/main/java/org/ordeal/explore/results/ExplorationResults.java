@@ -11,9 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.ordeal.checks.Gap;
-import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageCheck;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.history.AnomalyKind;
@@ -179,25 +177,9 @@ public record ExplorationResults(
         notes);
   }
 
-  /**
-   * Reads the document of a directory. An earlier format stored a missing feature only as a fixed
-   * note, also if the broker owed it, and no reason for an untried proposal; such a document is
-   * converted and judged again.
-   */
+  /** Reads the document of a directory. */
   public static ExplorationResults read(Path directory) {
-    ExplorationResults stored = Documents.read(directory.resolve(FILE), ExplorationResults.class);
-    String shown = "Not tested, since it is so even without a crash: ";
-    String refused = "Not tested, since the broker refused every such request: ";
-    List<FailureGroup> missing =
-        stored.subject.spec.missingFeatures(
-            kind -> stored.notes.contains(shown + ImageAnomaly.clause(kind) + "."),
-            type -> stored.notes.contains(refused + type + "."));
-    List<FailureGroup> all = Stream.concat(missing.stream(), stored.groups.stream()).toList();
-    boolean untold =
-        stored.inconclusive.isEmpty() && all.stream().anyMatch(ExplorationResults::isUntried);
-    return missing.isEmpty() && !untold
-        ? stored
-        : of(stored.subject, stored.effort, all, stored.inconclusive, stored.notes);
+    return Documents.read(directory.resolve(FILE), ExplorationResults.class);
   }
 
   private static boolean isUntried(FailureGroup group) {
