@@ -18,6 +18,7 @@ import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -63,6 +64,7 @@ public final class ExecProvider implements SystemProvider {
   @Override
   public SystemUnderTest resolve(String command, Consumer<String> progress) {
     List<String> args = new ArrayList<>(List.of(command.strip().split("\\s+")));
+    refuseSecrets(args);
     List<Path> build = new ArrayList<>();
     String typed = args.stream().dropWhile(word -> word.startsWith("build=")).collect(joining(" "));
     Map<NodeKind, List<String>> commands = new EnumMap<>(NodeKind.class);
@@ -97,6 +99,18 @@ public final class ExecProvider implements SystemProvider {
     List<String> words = commands.values().stream().flatMap(List::stream).toList();
     String digest = build.isEmpty() ? Digests.unknown() : digest(build, words, typed);
     return new ExecSystem(scheme() + ":" + command, digest, commands, keys);
+  }
+
+  /** The command is the name of the system, so every result has it. */
+  private static void refuseSecrets(List<String> words) {
+    // Before its command, 'drop' and 'rename' may name a secret property.
+    List<String> command =
+        Stream.concat(Stream.of("--"), words.stream().dropWhile(OPTION.asMatchPredicate()))
+            .toList();
+    if (!Secrets.hidden(command).equals(command)) {
+      throw new UsageException(
+          "The command of exec: seems to contain a password, and every result would show it. Move that argument into a start script, or give it as --property.");
+    }
   }
 
   /** Returns the digest of the named files, of those in the command, and of the command's text. */

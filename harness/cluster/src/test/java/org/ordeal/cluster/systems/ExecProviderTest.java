@@ -67,6 +67,18 @@ class ExecProviderTest {
   }
 
   @Test
+  void shouldRefuseAPasswordInTheCommandWithoutShowingIt() {
+    for (String argument :
+        List.of("-Dssl.password=hunter2", "--token hunter2", "--store=db?password=hunter2")) {
+      assertThatThrownBy(() -> digest("@start " + argument))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining("seems to contain a password")
+          .hasMessageNotContaining("hunter2");
+    }
+    assertThat(digest("drop=secretKey @start --quiet -Dport=1")).isNotEmpty();
+  }
+
+  @Test
   void shouldRefuseABuildWithoutFiles() throws IOException {
     Files.createDirectory(directory.resolve("empty"));
     for (String build : List.of("@empty", "@absent", "")) {
