@@ -66,8 +66,6 @@ nav:
   - Developers:
       - developers/architecture.md
       - developers/judge.md
-      - developers/workloads.md
-      - developers/faults.md
       - developers/disk-model.md
       - developers/reference-broker.md
       - developers/adding.md

@@ -19,6 +19,13 @@
  *   <li>{@code org.ordeal.workloads.recorder}: the binary log that each client node appends its
  *       operations to, and the merge of these logs into one history.
  * </ul>
+ *
+ * <p>{@code linearizability} asks only the master that the NameServers name. Apache RocketMQ does
+ * not guarantee such reads, so its stale reads are waived. {@code register} sends one operation in
+ * ten to the previous master. Apache RocketMQ stores offsets only every few seconds, so an offset
+ * may go back after a fail-over. {@code acknowledgements} holds the fewest copies that block an
+ * acknowledgement, so a count that is off by one shows. Its short holds find a missing wait, and
+ * its long holds find a timeout that counts as success.
  */
 @NullMarked
 package org.ordeal.workloads;

@@ -13,6 +13,9 @@
  * active and after it was healed, together with the bytes that the proxy took in and did not give
  * out. A fault took if at least one probe shows its effect and none contradicts it; a probe of a
  * node that is dead or frozen says nothing.
+ *
+ * <p>The replication stream of a master has no harmless request for a probe. It gets the same
+ * toxics as the links that are probed.
  */
 @NullMarked
 package org.ordeal.faults.network;
