@@ -22,6 +22,25 @@
  * <p>Locks, in the order in which they are taken: the volume's epoch lock (shared by every
  * operation, exclusive for a cut, so that an operation is whole before the cut or has not begun),
  * the name-space lock (names, journal, backing paths), a file's own monitor (size and pages).
+ *
+ * <p>These states remain after a power loss, if another file was synced before it. Real ext4 and
+ * XFS on loop devices gave them in 3 to 10 tries of each case, on Linux 6.18. {@code
+ * KnownDifference} lists the exceptions.
+ *
+ * <ul>
+ *   <li>Append of 100 B to a synced log of 1000 B: 1100 B, 100 zeros at the end (ext4), or 1000 B
+ *       (XFS).
+ *   <li>Append of 5000 B to the same: 4096 B, 3096 zeros at the end (ext4), or 1000 B (XFS).
+ *   <li>Append to a file that ends with a full block; a new file: the old size.
+ *   <li>Truncated to 500 B, then 200 B appended: all 700 B (ext4), or 500 B (XFS).
+ *   <li>Renamed over another file: the new content (ext4), or empty (XFS).
+ *   <li>Overwritten, or appended to within its last block, then renamed over another file: its old
+ *       content; zeros where it grew (ext4), or its old content (XFS).
+ *   <li>Rewritten after truncation, closed: the new content.
+ *   <li>The same, then written to again: the content at the close.
+ *   <li>Truncated to nothing, closed, then written: empty.
+ *   <li>Rewritten after truncation, still open: empty.
+ * </ul>
  */
 @NullMarked
 package org.ordeal.faults.disk.volume;
