@@ -28,9 +28,6 @@
  *
  * The nodes of an injection, given back as the nodes of an order, carry out the same fault again:
  * that is how a run is replayed.
- *
- * <p>A {@code transfer} has acted if its target leads afterwards. {@code new-address} moves a
- * node's proxies, and rewrites the hosts files of its peers.
  */
 @NullMarked
 package org.ordeal.faults;

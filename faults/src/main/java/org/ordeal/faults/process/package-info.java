@@ -9,6 +9,9 @@
  * modes apart. {@code pause} sends SIGSTOP: connections stay open, and a former master may go on as
  * the master. {@code restart} sends SIGTERM, and SIGKILL after 30 s. {@code throttle} sets the
  * quota of a control group; without root, it stops the process 20 times a second.
+ *
+ * <p>A {@code transfer} has acted if its target leads afterwards. {@code new-address} moves a
+ * node's proxies, and rewrites the hosts files of its peers.
  */
 @NullMarked
 package org.ordeal.faults.process;
