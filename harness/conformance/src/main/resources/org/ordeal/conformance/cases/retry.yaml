@@ -22,6 +22,16 @@ cases:
     - pull: {topic: $retry}
       until: {messages: "1"}
     expect: [0, 0, {code: 0, messages: 1, DELAY: 3, reconsumeTimes: 1}]
+  back-second-level:
+    shows: Without a level, the second attempt is delayed for longer than the first.
+    given: [topic, group]
+    steps:
+    - send: {reconsumeTimes: 1}
+      as: sent
+    - sendBack: {offset: $sent.position, delayLevel: 0}
+    - maxOffset: {topic: $retry}
+      repeatFor: 12000
+    expect: [0, 0, {code: 0, offset: 0}]
   back-twice:
     shows: A message that is given back twice by mistake is retried twice.
     given: [topic, group]
