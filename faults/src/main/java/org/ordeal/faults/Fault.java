@@ -44,6 +44,11 @@ public interface Fault {
     return List.of();
   }
 
+  /** Returns the attributes with which the fault meets a cluster as if it had run for long. */
+  default Map<String, Object> ofSettledCluster() {
+    return Map.of();
+  }
+
   /** Returns the requirements on the environment. */
   Set<FaultRequirement> needs();
 

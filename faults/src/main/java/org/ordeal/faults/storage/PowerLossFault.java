@@ -113,6 +113,11 @@ public final class PowerLossFault extends DiskFault {
   }
 
   @Override
+  public Map<String, Object> ofSettledCluster() {
+    return Map.of(SETUP.name(), DURABLE);
+  }
+
+  @Override
   public Optional<DiskSetup> diskSetup(Map<String, Object> given) {
     Map<String, Object> attributes = complete(given);
     WriteBackPolicy writeBack =

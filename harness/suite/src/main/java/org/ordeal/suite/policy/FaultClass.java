@@ -59,7 +59,7 @@ public enum FaultClass implements Labeled {
                   only(controllers, "kill:controller-leader", "blackhole:controller-leader"),
                   Stream.of("kill:nameserver", "blackhole:nameserver", "power-loss"),
                   only(replicas, "power-loss:follower", "disk-loss:follower"),
-                  Stream.of("disk-loss"));
+                  Stream.of("power-loss@setup=new", "disk-loss"));
           case ANY_CRASH ->
               List.of(
                   Stream.of("kill"),

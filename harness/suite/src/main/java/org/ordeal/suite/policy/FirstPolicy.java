@@ -203,7 +203,7 @@ public final class FirstPolicy {
     }
     lines.add("controls:  # A loss that must be seen, or the power losses above are too weak.");
     rule(
-        "name: loss-by-disk, stage: 2, topology: single, flush: async, faults: ['power-loss:all@setup=durable']");
+        "name: loss-by-disk, stage: 2, topology: single, flush: async, faults: ['power-loss:all']");
   }
 
   /** Throws {@link ImpossibleException} if a system cannot have a cluster. */

@@ -4,6 +4,7 @@ import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 import static org.ordeal.history.FaultTraits.Trait.SILENCES;
 import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,8 +101,23 @@ public record RequiredFault(
                     .filter(one -> plain && trial(one, true).request().fault().equals(name)))
             .findFirst()
             .map(one -> new FaultRequest(one.label(), null))
-            .orElseGet(this::request);
+            .orElseGet(this::onSettledCluster);
     return FaultCatalogue.ofClassPath().round(request, run);
+  }
+
+  /**
+   * A guarantee is about a cluster in service. If a fault took the files of a cluster's first
+   * start, no broker might start again, on either build, and a new loss would stay hidden.
+   */
+  private FaultRequest onSettledCluster() {
+    FaultRequest asked = request();
+    if (isMixed()) {
+      return asked;
+    }
+    Map<String, Object> all =
+        new HashMap<>(FaultCatalogue.ofClassPath().named(name).ofSettledCluster());
+    all.putAll(attributes);
+    return new FaultRequest(name, asked.target(), all);
   }
 
   /** Returns whether it restarts a cluster that another build has written. */
