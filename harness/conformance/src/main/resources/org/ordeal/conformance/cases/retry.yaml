@@ -26,7 +26,7 @@ cases:
     shows: Without a level, the second attempt is delayed for longer than the first.
     given: [topic, group]
     steps:
-    - send: {reconsumeTimes: 1}
+    - send: {again: 1}
       as: sent
     - sendBack: {offset: $sent.position, delayLevel: 0}
     - maxOffset: {topic: $retry}
