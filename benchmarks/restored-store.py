@@ -4,19 +4,20 @@
     benchmarks/restored-store.py [--seeds N] [OPTION OF ordeal run...]
 
 Each seed is one simulated run of a DLedger group with SYNC_FLUSH. A second member is away while the restored
-member acknowledges messages, and the third fails at about the time of the restore. The verdict of a run permits a loss
-under stale-restore, so this script reads the count. It ends with 1 if a run lost a message or did not pass.
+member acknowledges messages, and the third fails at about the time of the restore. The script ends with 1 if a run
+lost a message or did not pass.
 As a control, add --property ordealPeerWaitSeconds=0.
 """
 import argparse
 import json
+import os
 import random
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-ORDEAL = Path(__file__).resolve().parent.parent / "ordeal"
+SIMULATION = Path(__file__).resolve().parent / "simulation.sh"
 OUTAGES = ["partition", "kill", "power-loss", "pause"]
 
 
@@ -39,17 +40,11 @@ def schedule(seed: int) -> dict:
     return {"seed": seed, "durationMillis": end + 1500, "faults": faults}
 
 
-def run(seed: int, directory: Path, options: list[str]) -> dict:
-    spec, store = directory / f"schedule-{seed}.json", directory / f"store-{seed}"
+def trial(seed: int, directory: Path, options: list[str]) -> str:
+    spec = directory / f"schedule-{seed}.json"
     spec.write_text(json.dumps(schedule(seed)))
-    done = subprocess.run(
-        [ORDEAL, "run", "durability", "--runtime", "simulation", "--system", "reference", "--flush", "sync",
-         "--nameservers", "1", "--clients", "1", "--rate", "20", "--seed", str(seed), "--spec", spec,
-         "--store", store, *options], capture_output=True, text=True)
-    results = store / "latest" / "results.json"
-    if not results.exists():
-        sys.exit(f"Seed {seed} has no result:\n{done.stdout}{done.stderr}")
-    return json.loads(results.read_text())
+    return " ".join(["durability --runtime=simulation --system=reference --flush=sync --require=keeps",
+                     f"--nameservers=1 --clients=1 --rate=20 --seed={seed} --spec={spec}", *options]) + "\n"
 
 
 def main() -> int:
@@ -58,11 +53,12 @@ def main() -> int:
     parser.add_argument("--seeds", type=int, default=200)
     arguments, options = parser.parse_known_args()
     directory = Path(tempfile.mkdtemp(prefix="restored-store-"))
-    bad = 0
-    for seed in range(1, arguments.seeds + 1):
-        result = run(seed, directory, options)
-        print(f"seed {seed}: {result['verdict']}, lost {result['lost']} of {result['acknowledged']}", flush=True)
-        bad += result["lost"] > 0 or result["verdict"] != "pass"
+    trials = "".join(trial(seed, directory, options) for seed in range(1, arguments.seeds + 1))
+    rows = subprocess.run([SIMULATION, "given"], input=trials, stdout=subprocess.PIPE, text=True, check=True,
+                          env={**os.environ, "DIR": str(directory)}).stdout.splitlines()
+    failed = [row for row in rows if not row.startswith("0 ")]
+    print(*failed, sep="\n")
+    bad = len(failed)
     print(f"{bad} of {arguments.seeds} runs lost a message or did not pass. The runs are in {directory}.")
     return int(bad > 0)
 

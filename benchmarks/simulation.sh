@@ -6,6 +6,8 @@
 #   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders
 #   benchmarks/simulation.sh power [N]     N seeds (100) of a power loss of one broker, for each flush mode
 #   benchmarks/simulation.sh findings [N]  each finding that has a specification, with N seeds (1)
+#   benchmarks/simulation.sh reference [N] N seeds (1000) of mixed faults on the reference broker
+#   benchmarks/simulation.sh given         the trials of standard input: options of 'ordeal run', one trial a line
 #
 # Runs go below DIR (store/simulation). THREADS trials run at once (one for each processor).
 set -euo pipefail
@@ -64,5 +66,10 @@ case "${1:-}" in
     awk '/^- id: / { id = $3 } /^ +run:/ { print id }' "$root"/harness/*/src/main/resources/org/ordeal/*/findings/findings.yaml |
       while read -r id; do seeds "${2:-1}" "--spec=defect:$id --runtime=simulation"; done | series "$THREADS"
     ;;
-  *) echo "simulation.sh: name one of speed, repeat, power and findings." >&2 && exit 64 ;;
+  reference)
+    seeds "${2:-1000}" 'durability --system=reference --flush=sync --faults=mixed --time=20s --rate=20 --clients=1 --nameservers=1 --runtime=simulation' |
+      series "$THREADS"
+    ;;
+  given) series "$THREADS" ;;
+  *) echo "simulation.sh: name one of speed, repeat, power, findings, reference and given." >&2 && exit 64 ;;
 esac
