@@ -210,6 +210,10 @@ final class FaultDraw {
 
   private Map<String, Object> attributes(Fault fault) {
     Map<String, Object> drawn = new TreeMap<>(fault.mixedAttributes());
+    if (random.nextInt(4) > 0) {
+      drawn.putAll(
+          fault.ofSettledCluster()); // else no broker may start again, which hides the rest
+    }
     boolean varied = random.nextBoolean();
     for (Attribute attribute : fault.attributes()) {
       if (attribute.name().equals(ClockFault.OFFSET)) {
