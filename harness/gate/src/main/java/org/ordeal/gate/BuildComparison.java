@@ -52,6 +52,11 @@ public record BuildComparison(int symptoms) {
     };
   }
 
+  /** Returns whether some tries show a symptom, and no other try shows it clearly larger. */
+  static boolean covers(Samples some, Samples others) {
+    return some.hits() > 0 && others.above(large(some)).hits() == 0;
+  }
+
   private static double large(Samples baseline) {
     return Math.max(MIN_LARGE, LARGE_FACTOR * baseline.median());
   }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -19,6 +20,9 @@ final class Experiment {
 
   /** Tries of a shorter kind, after which a symptom is taken to need its whole scenario. */
   private static final int SHORTER_TRIES = 3;
+
+  /** Simulated tries, after which a symptom is taken to need a real cluster. */
+  private static final int SIMULATED_TRIES = 8;
 
   /** Tries that a baseline must make beside the candidate before real time may be compared. */
   private static final int CONTROL_TRIES = 2;
@@ -46,7 +50,36 @@ final class Experiment {
     comparison = new BuildComparison(symptoms);
   }
 
-  Inquiry examine(String kind, Symptom symptom) {
+  /**
+   * Examines a symptom. If a real cluster has shown it, and the simulation shows it too, then the
+   * model is right about it, and the much faster simulated tries decide.
+   *
+   * @param simulated the kind that simulates the same fault on the same cluster; null for none
+   */
+  Inquiry examine(String kind, Symptom symptom, @Nullable String simulated) {
+    Inquiry real = examine(kind, symptom);
+    // A symptom that has recurred on real clusters is decided there.
+    boolean open = real.attribution == Attribution.NEEDS_TRIALS && real.candidate.hits() == 1;
+    if (!open
+        || simulated == null
+        || simulated.equals(kind)
+        || plan.baseline() != BaselineSource.RUNNABLE) {
+      return real;
+    }
+    if (BuildComparison.covers(Samples.of(candidate.of(simulated), symptom), real.candidate)) {
+      Inquiry modelled = examine(simulated, symptom);
+      return new Inquiry(modelled.attribution, real.candidate, real.baseline, modelled.next);
+    }
+    List<TryRequest> more =
+        candidate.used(simulated) < SIMULATED_TRIES
+            ? next(BuildRole.CANDIDATE, simulated, symptom)
+            : List.of();
+    return more.isEmpty()
+        ? real
+        : new Inquiry(real.attribution, real.candidate, real.baseline, more);
+  }
+
+  private Inquiry examine(String kind, Symptom symptom) {
     Samples own = Samples.of(candidate.of(kind), symptom);
     Samples earlier = Samples.of(baseline.of(kind), symptom);
     String shorter = plan.kind(kind).shorter().get(symptom.fault());

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.Experiment.Inquiry;
 import org.ordeal.gate.GateDecision.DecidedRow;
 import org.ordeal.gate.GatePlan.BaselineSource;
@@ -107,10 +108,10 @@ public final class Gate {
     List<TryRequest> requests = new ArrayList<>();
     byRule.forEach(
         (rule, missing) -> {
+          missing.addAll(comparisons.getOrDefault(rule, List.of()));
           // A simulated try gives its answer in seconds.
           missing.sort(Comparator.comparing(one -> plan.kind(one.kind()).repetition()));
           requests.addAll(missing);
-          requests.addAll(comparisons.getOrDefault(rule, List.of()));
         });
     requests.addAll(replays());
     List<TryResult> damaged =
@@ -170,7 +171,7 @@ public final class Gate {
           Harm harm = shown.symptom.harm();
           boolean permitted = harm == Harm.PERMITTED_LOSS || harm == Harm.RISK;
           if (owns(demand, shown) && (demand.keepsMessages() || !permitted)) {
-            findings.add(finding(demand.rule(), shown, witness));
+            findings.add(finding(demand, shown, witness));
           }
         });
     // Behaviour that the baseline shares is no news.
@@ -202,7 +203,16 @@ public final class Gate {
         demand.rule(), demand.fault(), standing, tries, complete, neverPending, findings);
   }
 
-  private Finding finding(String rule, KindSymptom shown, TryResult witness) {
+  private @Nullable String simulatedKind(Demand demand) {
+    return demand.quotas().stream()
+        .map(Quota::kind)
+        .filter(kind -> plan.kind(kind).repetition() == Repetition.EXACT)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Finding finding(Demand demand, KindSymptom shown, TryResult witness) {
+    String rule = demand.rule();
     Symptom symptom = shown.symptom;
     Occurrence first =
         witness.occurrences().stream()
@@ -222,7 +232,7 @@ public final class Gate {
       return new Finding(
           first, witness.id(), own, new Samples(List.of()), null, acceptance, standing);
     }
-    Inquiry inquiry = experiment.examine(shown.kind, symptom);
+    Inquiry inquiry = experiment.examine(shown.kind, symptom, simulatedKind(demand));
     comparisons.computeIfAbsent(rule, _ -> new ArrayList<>()).addAll(inquiry.next());
     Standing standing =
         switch (inquiry.attribution()) {

@@ -56,6 +56,17 @@ final class FakeGate {
     return this;
   }
 
+  /** Adds a rule whose one row has a try of the kind {@code real}, and two of {@code simulated}. */
+  FakeGate ruleOfBothRuntimes() {
+    rule("simulated", Repetition.EXACT, 2).rule("real", Repetition.TIMED, 1);
+    List<Quota> quotas =
+        List.of(demands.removeLast(), demands.removeLast()).stream()
+            .flatMap(one -> one.quotas().stream())
+            .toList();
+    demands.add(new Demand("both", "kill", Set.of("real", "simulated"), quotas, true));
+    return this;
+  }
+
   TryResult result(String kind, int number, long seed, TryState state, List<Occurrence> shown) {
     String start = Instant.ofEpochSecond(++clock).toString();
     boolean exact = Objects.requireNonNull(kinds.get(kind)).repetition() == Repetition.EXACT;

@@ -107,6 +107,40 @@ class GateTest {
     assertThat(standing(loss.decide())).isEqualTo(Standing.RARE);
   }
 
+  /** Each amount is what a build loses in a try. */
+  @ParameterizedTest
+  @CsvSource({
+    // candidate: real, simulated; baseline: real, simulated; the row; real tries of the baseline
+    "20, 20, 20, 20, INHERITED, false",
+    "20, 20, 0, 0, BROKEN, false",
+    "20, 0, 0, 0, BROKEN, true",
+    "20, 0, 20, 0, INHERITED, true",
+    "200, 20, 20, 20, BROKEN, true",
+    "20, 0, 0, 20, BROKEN, true"
+  })
+  void shouldCompareInTheSimulationOnlyWhatItShowsAsARealClusterDoes(
+      long real,
+      long simulated,
+      long oldReal,
+      long oldSimulated,
+      Standing standing,
+      boolean needsRealBaseline) {
+    FakeGate both = new FakeGate(1).ruleOfBothRuntimes();
+
+    GateDecision decision = both.play(losing(real, simulated), losing(oldReal, oldSimulated));
+
+    assertThat(standing(decision)).isEqualTo(standing);
+    assertThat(both.baseline.stream().anyMatch(one -> one.id().kind().equals("real")))
+        .isEqualTo(needsRealBaseline);
+  }
+
+  private static FakeBuild losing(long real, long simulated) {
+    return (kind, random) -> {
+      long amount = kind.equals("real") ? real : simulated;
+      return (amount == 0 ? SOUND : always(Harm.PLAIN_LOSS, amount)).run(kind, random);
+    };
+  }
+
   @Test
   void shouldNotBlameTheCandidateForABusyMachine() {
     gate.stored(SOUND, 40);
