@@ -22,6 +22,8 @@ public enum RocketmqPolicy implements LoadPolicy {
           "com/lmax/disruptor/BatchEventProcessor.run",
           "com/lmax/disruptor/BatchEventProcessor.processEvents",
           "org/apache/rocketmq/broker/transaction/TransactionMetricsFlushService.run",
+          // It repeats a refused write at once.
+          "org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.check",
           "org/apache/rocketmq/broker/transaction/queue/TransactionalOpBatchService.run",
           "org/apache/rocketmq/store/DefaultMessageStore$ReputMessageService.doReput");
 
