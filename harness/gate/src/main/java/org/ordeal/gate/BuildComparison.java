@@ -23,6 +23,9 @@ public record BuildComparison(int symptoms) {
   /** A symptom is rare once the candidate shows it in only one of so many tries. */
   static final int RARE_ONE_IN = 6;
 
+  /** A symptom is common if the baseline shows it in at least one of so many tries. */
+  private static final int COMMON_ONE_IN = 3;
+
   static final int MAX_CANDIDATE_TRIES = 24;
   static final int MAX_BASELINE_TRIES = 48;
 
@@ -66,7 +69,10 @@ public record BuildComparison(int symptoms) {
     if (chance <= BUDGET / Math.max(1, symptoms)) {
       return Attribution.REGRESSION;
     }
-    if (baseline.hits() > 0 && chance > UNREMARKABLE) {
+    // A symptom that was rare may have become the rule, until one try of the candidate lacks it.
+    boolean mayHaveGrown =
+        candidate.hits() == candidate.size() && baseline.hits() * COMMON_ONE_IN < baseline.size();
+    if (baseline.hits() > 0 && chance > UNREMARKABLE && !mayHaveGrown) {
       return Attribution.INHERITED;
     }
     boolean rare = candidate.sinceFirstHit() + quietShorterTries >= RARE_ONE_IN * candidate.hits();
@@ -77,9 +83,16 @@ public record BuildComparison(int symptoms) {
     return baseline.hits() > 0 ? Attribution.INHERITED : Attribution.TOO_RARE;
   }
 
-  /** Returns the build that makes the next try of a symptom that needs trials. */
+  /**
+   * Returns the build that makes the next try of a symptom that needs trials. The baseline begins:
+   * every answer but "inherited" needs its tries anyway, and each further try of the candidate may
+   * show another rare symptom.
+   */
   public static BuildRole nextTurn(Samples candidate, Samples baseline) {
-    return baseline.size() < wantedOfBaseline(candidate) ? BuildRole.BASELINE : BuildRole.CANDIDATE;
+    boolean begins = baseline.hits() == 0 && baseline.size() < RARE_ONE_IN;
+    return begins || baseline.size() < wantedOfBaseline(candidate)
+        ? BuildRole.BASELINE
+        : BuildRole.CANDIDATE;
   }
 
   /**

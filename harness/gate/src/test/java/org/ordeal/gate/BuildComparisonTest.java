@@ -94,6 +94,17 @@ class BuildComparisonTest {
   }
 
   @Test
+  void shouldNotCallARareSymptomInheritedWhileEveryTryShowsIt() {
+    BuildComparison comparison = new BuildComparison(1);
+    Samples rare = new Samples(List.of(0L, 0L, 0L, 0L, 1L));
+
+    assertThat(comparison.attribute(new Samples(List.of(1L)), rare, 0))
+        .isEqualTo(Attribution.NEEDS_TRIALS);
+    assertThat(comparison.attribute(new Samples(List.of(1L, 0L)), rare, 0))
+        .isEqualTo(Attribution.INHERITED);
+  }
+
+  @Test
   void shouldTakeOneMessageMoreForNoise() {
     Samples more = new Samples(List.of(406L));
     Samples fewer = new Samples(List.of(405L));
