@@ -1,6 +1,7 @@
 package org.ordeal.gate;
 
 import org.apache.commons.statistics.distribution.HypergeometricDistribution;
+import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
 
 /**
@@ -11,8 +12,9 @@ import org.ordeal.gate.TryRequest.BuildRole;
  * the exact test less, so the constants were chosen by simulation: see {@code BuildComparisonTest}.
  *
  * @param symptoms the number of different symptoms that the candidate has shown in the whole gate
+ * @param repetition of the tries; those on real processes take minutes, so fewer are made
  */
-public record BuildComparison(int symptoms) {
+public record BuildComparison(int symptoms, Repetition repetition) {
 
   /** Nominal probability that chance alone closes a gate. */
   private static final double BUDGET = 0.03;
@@ -21,7 +23,10 @@ public record BuildComparison(int symptoms) {
   private static final double UNREMARKABLE = 0.15;
 
   /** A symptom is rare once the candidate shows it in only one of so many tries. */
-  static final int RARE_ONE_IN = 6;
+  private static final int RARE_ONE_IN = 6;
+
+  /** The same for tries that are not simulated. */
+  private static final int REAL_RARE_ONE_IN = 4;
 
   /** A symptom is common if the baseline shows it in at least one of so many tries. */
   private static final int COMMON_ONE_IN = 3;
@@ -75,7 +80,8 @@ public record BuildComparison(int symptoms) {
     if (baseline.hits() > 0 && chance > UNREMARKABLE && !mayHaveGrown) {
       return Attribution.INHERITED;
     }
-    boolean rare = candidate.sinceFirstHit() + quietShorterTries >= RARE_ONE_IN * candidate.hits();
+    int oneIn = isSimulated() ? RARE_ONE_IN : REAL_RARE_ONE_IN;
+    boolean rare = candidate.sinceFirstHit() + quietShorterTries >= oneIn * candidate.hits();
     boolean exhausted = rare || candidate.size() >= MAX_CANDIDATE_TRIES;
     if (!exhausted || baseline.size() < wantedOfBaseline(candidate)) {
       return Attribution.NEEDS_TRIALS;
@@ -84,12 +90,12 @@ public record BuildComparison(int symptoms) {
   }
 
   /**
-   * Returns the build that makes the next try of a symptom that needs trials. The baseline begins:
-   * every answer but "inherited" needs its tries anyway, and each further try of the candidate may
-   * show another rare symptom.
+   * Returns the build that makes the next try of a symptom that needs trials. In the simulation the
+   * baseline begins: every answer but "inherited" needs its tries anyway, and each further try of
+   * the candidate may show another rare symptom.
    */
-  public static BuildRole nextTurn(Samples candidate, Samples baseline) {
-    boolean begins = baseline.hits() == 0 && baseline.size() < RARE_ONE_IN;
+  public BuildRole nextTurn(Samples candidate, Samples baseline) {
+    boolean begins = isSimulated() && baseline.hits() == 0 && baseline.size() < RARE_ONE_IN;
     return begins || baseline.size() < wantedOfBaseline(candidate)
         ? BuildRole.BASELINE
         : BuildRole.CANDIDATE;
@@ -98,8 +104,13 @@ public record BuildComparison(int symptoms) {
   /**
    * The baseline's tries serve later candidates too, so a symptom that recurs gets more of them.
    */
-  private static int wantedOfBaseline(Samples candidate) {
-    return Math.min(MAX_BASELINE_TRIES, candidate.size() * (candidate.hits() > 1 ? 2 : 1));
+  private int wantedOfBaseline(Samples candidate) {
+    int ofSingleHit = isSimulated() ? candidate.size() : 1;
+    return Math.min(MAX_BASELINE_TRIES, candidate.hits() > 1 ? 2 * candidate.size() : ofSingleHit);
+  }
+
+  private boolean isSimulated() {
+    return repetition == Repetition.EXACT;
   }
 
   /** Returns the probability that equal builds give the candidate at least so many of the hits. */

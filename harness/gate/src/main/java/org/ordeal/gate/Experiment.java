@@ -19,10 +19,13 @@ import org.ordeal.gate.TryRequest.Purpose;
 final class Experiment {
 
   /** Tries of a shorter kind, after which a symptom is taken to need its whole scenario. */
-  private static final int SHORTER_TRIES = 3;
+  private static final int SHORTER_TRIES = 2;
 
   /** Simulated tries, after which a symptom is taken to need a real cluster. */
   private static final int SIMULATED_TRIES = 8;
+
+  /** Tries of the baseline, before one rare loss of the candidate closes the gate. */
+  private static final int TRIES_FOR_A_FIRST_LOSS = 10;
 
   /** Tries that a baseline must make beside the candidate before real time may be compared. */
   private static final int CONTROL_TRIES = 2;
@@ -41,13 +44,17 @@ final class Experiment {
   private final GatePlan plan;
   private final BuildTries candidate;
   private final BuildTries baseline;
-  private final BuildComparison comparison;
+  private final int symptoms;
 
   Experiment(GatePlan plan, BuildTries candidate, BuildTries baseline, int symptoms) {
     this.plan = plan;
     this.candidate = candidate;
     this.baseline = baseline;
-    comparison = new BuildComparison(symptoms);
+    this.symptoms = symptoms;
+  }
+
+  private BuildComparison comparison(String kind) {
+    return new BuildComparison(symptoms, plan.kind(kind).repetition());
   }
 
   /**
@@ -58,11 +65,12 @@ final class Experiment {
    */
   Inquiry examine(String kind, Symptom symptom, @Nullable String simulated) {
     Inquiry real = examine(kind, symptom);
-    // A symptom that has recurred on real clusters is decided there.
-    boolean open = real.attribution == Attribution.NEEDS_TRIALS && real.candidate.hits() == 1;
+    boolean open =
+        real.attribution == Attribution.NEEDS_TRIALS
+            && !comparison(kind).attribute(real.candidate, real.baseline, 0).isWorse();
     if (!open
         || simulated == null
-        || simulated.equals(kind)
+        || plan.kind(kind).repetition() == Repetition.EXACT
         || plan.baseline() != BaselineSource.RUNNABLE) {
       return real;
     }
@@ -85,7 +93,14 @@ final class Experiment {
     String shorter = plan.kind(kind).shorter().get(symptom.fault());
     Samples alone = Samples.of(shorter == null ? List.of() : candidate.of(shorter), symptom);
     Attribution attribution =
-        comparison.attribute(own, earlier, alone.hits() > 0 ? 0 : alone.size());
+        comparison(kind).attribute(own, earlier, alone.hits() > 0 ? 0 : alone.size());
+    if (attribution == Attribution.TOO_RARE
+        && isNewKindOfLoss(kind, symptom)
+        && earlier.size() < TRIES_FOR_A_FIRST_LOSS) {
+      List<TryRequest> more = next(BuildRole.BASELINE, kind, symptom);
+      return new Inquiry(
+          more.isEmpty() ? attribution : Attribution.NEEDS_TRIALS, own, earlier, more);
+    }
     if (attribution.isWorse()) {
       return controlled(kind, symptom, new Inquiry(attribution, own, earlier, List.of()));
     }
@@ -107,7 +122,17 @@ final class Experiment {
       }
     }
     return new Inquiry(
-        attribution, own, earlier, next(BuildComparison.nextTurn(own, earlier), kind, symptom));
+        attribution, own, earlier, next(comparison(kind).nextTurn(own, earlier), kind, symptom));
+  }
+
+  /** Returns whether a plain message was lost in a cluster in which the baseline never lost one. */
+  boolean isNewKindOfLoss(String kind, Symptom symptom) {
+    String cluster = candidate.withReplays(kind).getFirst().id().cluster();
+    return symptom.harm() == Harm.PLAIN_LOSS
+        && baseline.all().stream()
+            .filter(one -> one.id().cluster().equals(cluster))
+            .flatMap(one -> one.occurrences().stream())
+            .noneMatch(one -> one.symptom().harm() == Harm.PLAIN_LOSS);
   }
 
   /**
@@ -132,7 +157,7 @@ final class Experiment {
     }
     boolean alike =
         controls.hits() == controls.size()
-            && comparison.attribute(worse.candidate, controls, 0) == Attribution.INHERITED;
+            && comparison(kind).attribute(worse.candidate, controls, 0) == Attribution.INHERITED;
     return alike ? new Inquiry(Attribution.INHERITED, worse.candidate, controls, List.of()) : worse;
   }
 

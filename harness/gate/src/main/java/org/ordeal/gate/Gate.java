@@ -203,9 +203,13 @@ public final class Gate {
         demand.rule(), demand.fault(), standing, tries, complete, neverPending, findings);
   }
 
+  /** Returns the simulated kind of a row. A row without quotas has only kinds with its symptoms. */
   private @Nullable String simulatedKind(Demand demand) {
-    return demand.quotas().stream()
-        .map(Quota::kind)
+    Stream<String> kinds =
+        demand.quotas().isEmpty()
+            ? demand.kinds().stream().sorted()
+            : demand.quotas().stream().map(Quota::kind);
+    return kinds
         .filter(kind -> plan.kind(kind).repetition() == Repetition.EXACT)
         .findFirst()
         .orElse(null);
@@ -238,7 +242,8 @@ public final class Gate {
         switch (inquiry.attribution()) {
           case REGRESSION, LARGER -> Standing.BROKEN;
           case NEEDS_TRIALS -> Standing.UNDECIDED;
-          case TOO_RARE -> isNewKindOfLoss(symptom, witness) ? Standing.BROKEN : Standing.RARE;
+          case TOO_RARE ->
+              experiment.isNewKindOfLoss(shown.kind, symptom) ? Standing.BROKEN : Standing.RARE;
           case INHERITED -> Standing.INHERITED;
         };
     return new Finding(
@@ -249,15 +254,6 @@ public final class Gate {
         inquiry.attribution(),
         acceptance,
         standing);
-  }
-
-  /** Returns whether a plain message was lost in a cluster in which the baseline never lost one. */
-  private boolean isNewKindOfLoss(Symptom symptom, TryResult witness) {
-    return symptom.harm() == Harm.PLAIN_LOSS
-        && baseline.all().stream()
-            .filter(one -> one.id().cluster().equals(witness.id().cluster()))
-            .flatMap(one -> one.occurrences().stream())
-            .noneMatch(one -> one.symptom().harm() == Harm.PLAIN_LOSS);
   }
 
   /** Not every injection is a trial, but a rule that no try can meet must come to an end. */

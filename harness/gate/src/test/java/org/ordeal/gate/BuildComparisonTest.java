@@ -40,18 +40,24 @@ class BuildComparisonTest {
   }
 
   private static double closedShare(String title, int storedTries, FakeBuild candidate) {
+    return closedShare(title, storedTries, Repetition.EXACT, candidate);
+  }
+
+  private static double closedShare(
+      String title, int storedTries, Repetition repetition, FakeBuild candidate) {
     int closed = 0;
     long tries = 0;
     for (int seed = 0; seed < GATES; seed++) {
       FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
-      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 2));
+      IntStream.range(0, KINDS)
+          .forEach(i -> gate.rule("kind " + i, repetition, repetition == Repetition.EXACT ? 2 : 1));
       gate.stored(BuildComparisonTest::inherited, storedTries);
       closed += gate.play(candidate, BuildComparisonTest::inherited).open() ? 0 : 1;
       tries += gate.candidate.size() + gate.baseline.size() - (long) KINDS * storedTries;
     }
     System.out.printf(
-        "%s, %d stored tries: %d of %d gates closed, after %d tries on average%n",
-        title, storedTries, closed, GATES, tries / GATES);
+        "%s, %s, %d stored tries: %d of %d gates closed, after %d tries on average%n",
+        title, repetition, storedTries, closed, GATES, tries / GATES);
     return (double) closed / GATES;
   }
 
@@ -63,8 +69,24 @@ class BuildComparisonTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.0, 1.0", "0.5, 0.6", "0.25, 0.15"})
-  void shouldFindANewSymptomAmongTheInheritedOnes(double rate, double power) {
+  @ValueSource(ints = {0, 20})
+  void shouldSeldomCloseForEqualBuildsOnRealClusters(int storedTries) {
+    assertThat(
+            closedShare(
+                "equal builds", storedTries, Repetition.TIMED, BuildComparisonTest::inherited))
+        .isLessThanOrEqualTo(0.05);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EXACT, 1.0, 1.0",
+    "EXACT, 0.5, 0.6",
+    "EXACT, 0.25, 0.15",
+    "TIMED, 1.0, 1.0",
+    "TIMED, 0.5, 0.3"
+  })
+  void shouldFindANewSymptomAmongTheInheritedOnes(
+      Repetition repetition, double rate, double power) {
     FakeBuild worse =
         (kind, random) -> {
           List<Occurrence> shown = inherited(kind, random);
@@ -74,7 +96,7 @@ class BuildComparisonTest {
           return shown;
         };
 
-    assertThat(closedShare("a new symptom at the rate " + rate, 20, worse))
+    assertThat(closedShare("a new symptom at the rate " + rate, 20, repetition, worse))
         .isGreaterThanOrEqualTo(power);
   }
 
@@ -95,7 +117,7 @@ class BuildComparisonTest {
 
   @Test
   void shouldNotCallARareSymptomInheritedWhileEveryTryShowsIt() {
-    BuildComparison comparison = new BuildComparison(1);
+    BuildComparison comparison = new BuildComparison(1, Repetition.EXACT);
     Samples rare = new Samples(List.of(0L, 0L, 0L, 0L, 1L));
 
     assertThat(comparison.attribute(new Samples(List.of(1L)), rare, 0))
@@ -109,7 +131,9 @@ class BuildComparisonTest {
     Samples more = new Samples(List.of(406L));
     Samples fewer = new Samples(List.of(405L));
 
-    assertThat(new BuildComparison(1).attribute(more, fewer, 0)).isEqualTo(Attribution.INHERITED);
-    assertThat(new BuildComparison(1).attribute(fewer, more, 0)).isEqualTo(Attribution.INHERITED);
+    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(more, fewer, 0))
+        .isEqualTo(Attribution.INHERITED);
+    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(fewer, more, 0))
+        .isEqualTo(Attribution.INHERITED);
   }
 }

@@ -97,10 +97,12 @@ class GateTest {
   @Test
   void shouldOpenForARareSymptomUnlessItIsTheFirstLossOfItsCluster() {
     assertThat(standing(gate.play(once(Harm.VIOLATION), SOUND))).isEqualTo(Standing.RARE);
-    assertThat(gate.candidate).hasSize(6);
+    assertThat(gate.candidate).hasSize(4);
+    assertThat(gate.baseline).hasSize(1);
 
     FakeGate loss = new FakeGate(1).rule("real", Repetition.TIMED, 1);
     assertThat(standing(loss.play(once(Harm.PLAIN_LOSS), SOUND))).isEqualTo(Standing.BROKEN);
+    assertThat(loss.baseline).hasSize(10);
 
     loss.kinds.put("other", new TrialKind("other", Repetition.TIMED, Map.of()));
     loss.baseline.add(loss.result("other", 0, 1, TryState.COMPLETE, LOSING.run("", new Random(1))));

@@ -177,7 +177,7 @@ public final class BugSearch implements AutoCloseable {
         uncompared.put(number, symptoms(number, spec, result, _ -> Attribution.NEEDS_TRIALS));
       }
       // The budget of false alarms is shared with all trials before this one.
-      var comparison = new BuildComparison((number + 1) * symptoms.size());
+      var comparison = new BuildComparison((number + 1) * symptoms.size(), scenario.repetition());
       Map<Symptom, Attribution> answers = compare(scenario, result, baseline, comparison, budget);
       if (answers.containsValue(Attribution.NEEDS_TRIALS)) {
         return false;
@@ -239,7 +239,7 @@ public final class BugSearch implements AutoCloseable {
                   comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom), 0))
               == Attribution.NEEDS_TRIALS
           && budget.hasTime()) {
-        if (BuildComparison.nextTurn(Samples.of(own, symptom), Samples.of(earlier, symptom))
+        if (comparison.nextTurn(Samples.of(own, symptom), Samples.of(earlier, symptom))
             == BuildRole.BASELINE) {
           earlier.add(sample(baseline, scenario, earlier.size()));
         } else {
