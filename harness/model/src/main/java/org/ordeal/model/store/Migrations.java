@@ -51,6 +51,9 @@ final class Migrations {
   private static final Pattern LAST_LOG = Pattern.compile("(?s)^(\\S+) did not serve again (.*)");
   private static final Pattern LOG_POSITION = Pattern.compile("\\(log position (\\d{1,18})\\)");
 
+  private static final Pattern BROKEN_FEATURE =
+      Pattern.compile("Not tested, since (it is so even without|the broker refused every)");
+
   private Migrations() {}
 
   /** Returns the migration of a file; empty unless the file is a document of an older try. */
@@ -149,6 +152,15 @@ final class Migrations {
 
   private static void exploration(ObjectNode exploration) {
     obligations(exploration);
+    for (JsonNode note : exploration.path("notes")) {
+      // The earliest explorations only noted a broken feature, also if the broker owed it.
+      if (BROKEN_FEATURE.matcher(note.asText()).lookingAt()) {
+        exploration.withArrayProperty("doubts").add(note);
+        if (exploration.path("verdict").asText().equals("pass")) {
+          exploration.put("verdict", "unknown").set("reason", note);
+        }
+      }
+    }
     if (exploration.get("doubts") instanceof ArrayNode gaps) {
       for (int i = 0; i < gaps.size(); i++) {
         if (gaps.get(i).isTextual()) {
