@@ -18,6 +18,7 @@ import org.ordeal.history.GuaranteeKind;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.ScriptStep;
 import org.ordeal.reports.summary.SummaryRow;
 import org.ordeal.reports.summary.SummaryRow.RowStatus;
 import org.ordeal.suite.Lines;
@@ -25,6 +26,7 @@ import org.ordeal.suite.Testbed;
 import org.ordeal.suite.policy.FirstPolicy;
 import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.release.GateReport.LackingTry;
+import org.ordeal.suite.trial.RequiredFault;
 
 /** The tries that a policy asks for. */
 class PlanningTest {
@@ -101,6 +103,18 @@ class PlanningTest {
             "ours: acknowledgements");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "power-loss:all, power-loss:all@setup=durable",
+    "power-loss@setup=new, power-loss:leader@setup=new",
+    "kill:all, kill:all"
+  })
+  void shouldHitAClusterInServiceUnlessTheRuleAsksForANewOne(String fault, String step) {
+    assertThat(RequiredFault.parse(fault, true).round(RunSpec.of("durability")))
+        .extracting(ScriptStep::fault)
+        .containsExactly(step);
+  }
+
   @Test
   void shouldSimulateEachFaultAndKeepOneRealClusterWithTheBasicOnes() {
     List<String> tries =
@@ -108,7 +122,7 @@ class PlanningTest {
             .map(LackingTry::description)
             .toList();
 
-    assertThat(tries).filteredOn(one -> one.contains("simulated")).hasSize(30);
+    assertThat(tries).filteredOn(one -> one.contains("simulated")).hasSize(32);
     assertThat(tries)
         .filteredOn(one -> one.contains("real cluster"))
         .satisfiesExactly(
