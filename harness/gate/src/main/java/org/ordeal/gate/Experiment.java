@@ -76,7 +76,10 @@ final class Experiment {
     }
     if (BuildComparison.covers(Samples.of(candidate.of(simulated), symptom), real.candidate)) {
       Inquiry modelled = examine(simulated, symptom);
-      return new Inquiry(modelled.attribution, real.candidate, real.baseline, modelled.next);
+      // A new symptom that is rare in the model may be frequent on real clusters.
+      return modelled.attribution == Attribution.TOO_RARE
+          ? real
+          : new Inquiry(modelled.attribution, real.candidate, real.baseline, modelled.next);
     }
     List<TryRequest> more =
         candidate.used(simulated) < SIMULATED_TRIES

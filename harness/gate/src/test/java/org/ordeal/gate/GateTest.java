@@ -136,6 +136,17 @@ class GateTest {
         .isEqualTo(needsRealBaseline);
   }
 
+  @Test
+  void shouldCloseForANewSymptomOfRealClustersThatIsRareInTheSimulation() {
+    FakeBuild seldom = once(Harm.VIOLATION);
+    FakeBuild worse =
+        (kind, random) ->
+            (kind.equals("real") ? always(Harm.VIOLATION, 1) : seldom).run(kind, random);
+
+    assertThat(standing(new FakeGate(1).ruleOfBothRuntimes().play(worse, SOUND)))
+        .isEqualTo(Standing.BROKEN);
+  }
+
   private static FakeBuild losing(long real, long simulated) {
     return (kind, random) -> {
       long amount = kind.equals("real") ? real : simulated;
