@@ -74,7 +74,9 @@ def measure(launcher, store, only):
             place = store / f"{kind}-{name}-{release}"
             if (place / "finished").exists() or not fnmatch.fnmatch(place.name, only):
                 continue
-            if kind == "speed" and (release != NEW or name == "B"):
+            if kind != "acks" and release != NEW:
+                continue
+            if kind == "speed" and name == "B":
                 continue  # On one machine, a second group only takes processors from the first.
             options = CONFIGURATIONS[name]
             if release == OLD:
@@ -126,7 +128,7 @@ def acknowledgements(store, words):
 
 
 def exposure(store, words):
-    for row in ROWS:
+    for row in ((name, NEW) for name in CONFIGURATIONS):
         for kind, rate in RATES.items():
             results = read(store, kind, *row)
             if not results or not results["exposure"]["times"]:

@@ -187,9 +187,17 @@ class ArchitectureTest {
             .toList();
 
     assertThat(named).allMatch(HARNESS::contain);
+    StringBuilder guide =
+        new StringBuilder(Files.readString(HOME.resolve("docs/developers/adding.md")));
+    try (Stream<Path> examples =
+        Files.list(HOME.resolve("harness/example/plugin/src/com/example/ordeal"))) {
+      for (Path example : examples.toList()) {
+        guide.append(Files.readString(example));
+      }
+    }
     assertThat(
             Pattern.compile("org\\.ordeal(\\.[a-z]+)+\\.[A-Z]\\w*")
-                .matcher(Files.readString(HOME.resolve("docs/developers/adding.md")))
+                .matcher(guide)
                 .results()
                 .map(type -> type.group()))
         .isNotEmpty()

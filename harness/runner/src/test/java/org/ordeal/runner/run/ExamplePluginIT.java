@@ -8,12 +8,10 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,32 +35,21 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.workloads.Workload;
 
-/** The page on plug-ins, compiled and used as it stands there. */
-class AddingDocumentIT {
-
-  private static final Pattern SOURCE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-  private static final Pattern CLASS = Pattern.compile("public final class (\\w+)");
-  private static final Pattern SERVICE = Pattern.compile("META-INF/services/(\\S+) +(com\\.\\S+)");
+/** The example of the page on plug-ins, compiled and used. */
+class ExamplePluginIT {
 
   @TempDir private Path directory;
   private URLClassLoader plugin;
 
   @BeforeEach
-  void compileThePage() throws IOException {
-    String page = Files.readString(ReferenceProvider.home().resolve("docs/developers/adding.md"));
-    List<Path> sources = new ArrayList<>();
-    for (MatchResult block : SOURCE.matcher(page).results().toList()) {
-      String name = CLASS.matcher(block.group(1)).results().findFirst().orElseThrow().group(1);
-      sources.add(Files.writeString(directory.resolve(name + ".java"), block.group(1)));
+  void compileTheExample() throws IOException {
+    Path example = ReferenceProvider.home().resolve("harness/example/plugin/src");
+    Path classes = Files.createDirectories(directory.resolve("out"));
+    try (Stream<Path> sources = Files.list(example.resolve("com/example/ordeal"))) {
+      JavaSources.compile(sources.toList(), classes);
     }
-    Path classes = Files.createDirectories(directory.resolve("out/META-INF/services"));
-    for (MatchResult service : SERVICE.matcher(page).results().toList()) {
-      Files.writeString(classes.resolve(service.group(1)), service.group(2) + "\n");
-    }
-    JavaSources.compile(sources, directory.resolve("out"));
-    plugin =
-        new URLClassLoader(
-            new URL[] {directory.resolve("out").toUri().toURL()}, getClass().getClassLoader());
+    URL[] classPath = {classes.toUri().toURL(), example.toUri().toURL()};
+    plugin = new URLClassLoader(classPath, getClass().getClassLoader());
   }
 
   @AfterEach
