@@ -223,6 +223,11 @@ class CommandLineTest {
     assertThat(pages.resolve("faults.md")).content().contains("## power-loss", "| `:one-way` |");
     assertThat(pages.resolve("workloads.md")).content().contains("## durability");
     assertThat(pages.resolve("anomalies.md")).content().contains("## lost", "Checks");
+    assertThat(pages.resolve("changes.md"))
+        .content()
+        .contains(
+            "Each broker gets slaveReadEnable=true: every replica is read (tuning).",
+            "Servers do not get useEpollNativeSelector");
   }
 
   @Test

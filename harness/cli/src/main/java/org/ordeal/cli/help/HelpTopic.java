@@ -1,5 +1,7 @@
 package org.ordeal.cli.help;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -18,6 +20,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Schedule.Precondition;
+import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.runner.plan.CompoundFault;
@@ -35,6 +38,7 @@ enum HelpTopic {
   RUNTIMES,
   CHECKS,
   ANOMALIES,
+  CHANGES,
   FINDINGS;
 
   /**
@@ -94,6 +98,7 @@ enum HelpTopic {
                           new Item(c.getKey(), c.getValue().description())
                               .with("Anomalies", reportedBy(c.getKey())));
           case ANOMALIES -> Arrays.stream(AnomalyKind.values()).map(HelpTopic::anomaly);
+          case CHANGES -> Arrays.stream(HarnessSetting.values()).map(HelpTopic::change);
           case FINDINGS -> KnownDefects.all().stream().map(HelpTopic::defectItem);
         };
     return items.toList();
@@ -130,6 +135,24 @@ enum HelpTopic {
                 .flatMap(step -> step.preconditions().stream())
                 .map(Precondition::label)
                 .toList());
+  }
+
+  private static Item change(HarnessSetting row) {
+    String name = row.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    if (row.need() == HarnessSetting.Need.LEFT_OUT) {
+      return new Item(
+          name, "Servers do not get %s: %s".formatted(row.key().replace("|", ", "), row.reason()));
+    }
+    String settings =
+        row.settings().entrySet().stream().map(String::valueOf).collect(joining(", "));
+    return new Item(
+        name,
+        "Each %s gets %s: %s (%s)"
+            .formatted(
+                row.kind().describe(),
+                settings,
+                row.reason(),
+                row.need().name().toLowerCase(Locale.ROOT)));
   }
 
   private static Item anomaly(AnomalyKind kind) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal dev reference}: all that {@code help} knows, as pages of the documentation. */
 @Command(
     name = "reference",
-    description = "Writes commands.md, faults.md, workloads.md and anomalies.md from the code.",
+    description = "Writes the pages on commands, faults, workloads, anomalies and changes.",
     footer = "  ordeal dev reference docs/reference")
 public final class ReferenceCommand extends Subcommand {
 
@@ -48,6 +48,12 @@ public final class ReferenceCommand extends Subcommand {
     blocks.add("An anomaly is an observation that breaks a guarantee. Reports use these names.");
     HelpTopic.ANOMALIES.items().forEach(this::add);
     write("anomalies.md", "Anomalies");
+
+    blocks.add("Ordeal may change these settings. A run has only the changes that it needs.");
+    Map<String, String> changes = new LinkedHashMap<>();
+    HelpTopic.CHANGES.items().forEach(change -> changes.put(change.name(), change.description()));
+    table("Change", changes);
+    write("changes.md", "Changed settings");
     return 0;
   }
 
