@@ -1,7 +1,13 @@
 package org.ordeal.replication;
 
 import com.alipay.remoting.ConnectionEventType;
+import com.alipay.remoting.RemotingCommand;
+import com.alipay.remoting.RemotingContext;
 import com.alipay.remoting.rpc.RpcServer;
+import com.alipay.remoting.rpc.protocol.RpcCommandCode;
+import com.alipay.remoting.rpc.protocol.RpcProtocol;
+import com.alipay.remoting.rpc.protocol.RpcProtocolV2;
+import com.alipay.remoting.rpc.protocol.RpcResponseProcessor;
 import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
@@ -84,6 +90,7 @@ final class PeerServer {
         serveRaft(server, threads, guard, elections);
         PeerCalls.serve(server, answering);
         if (server.init(null)) {
+          passAnswersOnAtOnce(bolt);
           return server;
         }
       } catch (RuntimeException e) {
@@ -103,6 +110,24 @@ final class PeerServer {
             TimeUnit.MILLISECONDS.toSeconds(BIND_TRIES * BIND_PAUSE_MILLIS));
       }
       pause(member, address);
+    }
+  }
+
+  /**
+   * Lets the thread that reads an answer give it to the executor of its callback. Bolt would put a
+   * thread pool between them. The setting holds for the clients of this JVM too.
+   */
+  private static void passAnswersOnAtOnce(RpcServer bolt) {
+    bolt.registerProcessor(
+        RpcProtocol.PROTOCOL_CODE, RpcCommandCode.RPC_RESPONSE, new DirectAnswers());
+    bolt.registerProcessor(
+        RpcProtocolV2.PROTOCOL_CODE, RpcCommandCode.RPC_RESPONSE, new DirectAnswers());
+  }
+
+  private static final class DirectAnswers extends RpcResponseProcessor {
+    @Override
+    public void process(RemotingContext context, RemotingCommand answer, ExecutorService pool) {
+      doProcess(context, answer);
     }
   }
 

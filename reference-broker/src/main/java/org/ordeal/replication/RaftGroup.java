@@ -53,6 +53,10 @@ final class RaftGroup implements Sequencer {
   private static final Logger LOG = LoggerFactory.getLogger(RaftGroup.class);
   private static final int CLOSE_SECONDS = 10;
   private static final int BARRIER_TIMEOUT_MILLIS = 3_000;
+
+  /** Half of JRaft's default: heartbeats are most of the work of a group that only serves reads. */
+  private static final int HEARTBEATS_IN_A_TIMEOUT = 5;
+
   private static final byte[] NO_CONTEXT = {};
 
   /** Tells the committed index without the node's lock. */
@@ -337,6 +341,7 @@ final class RaftGroup implements Sequencer {
     // Three requests are in flight at most, and later entries gather for the next (FollowerPacing).
     raft.setMaxReplicatorInflightMsgs(2);
     raft.setApplyBatch(128);
+    raft.setElectionHeartbeatFactor(HEARTBEATS_IN_A_TIMEOUT);
     raft.setOpenStatistics(false);
     var timeoutMillis = (int) config.elections().timeout().toMillis();
     var options =
