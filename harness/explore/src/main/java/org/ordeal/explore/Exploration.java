@@ -119,6 +119,7 @@ public final class Exploration {
   private final List<FailureGroup> withoutCrash = new ArrayList<>();
   private SystemUnderTest system;
   private @Nullable Search search;
+  private boolean compared;
 
   /**
    * Checks a request, obtains the system, and makes a directory in the store.
@@ -178,6 +179,14 @@ public final class Exploration {
   /** Replaces the system by a copy that records coverage, before {@link #run}. */
   public void instrument(UnaryOperator<SystemUnderTest> copy) {
     system = copy.apply(system);
+  }
+
+  /**
+   * Prepares a comparison with another build, before {@link #run}. No failure then ends the search
+   * early: the other build may have it too, and it must not hide a further one.
+   */
+  public void prepareComparison() {
+    compared = true;
   }
 
   /** Returns the directory of the results. */
@@ -290,6 +299,9 @@ public final class Exploration {
               load, syncs, this::recognise, process, recorder, spec.time(), spec.seed(), progress);
       if (fast && traits.lineage() == Lineage.REFERENCE) {
         search.useHelperAsBroker();
+      }
+      if (compared) {
+        search.goOnAfterFailures();
       }
       search.run(fast ? helper : null, lanes).ifPresent(why -> ruleOutPass(UNDECIDED_CHECK, why));
       String left =

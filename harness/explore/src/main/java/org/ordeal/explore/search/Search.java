@@ -87,6 +87,7 @@ public final class Search {
   private volatile Duration overtimeFrom;
 
   private volatile boolean stopped;
+  private boolean endsAtNewFailure = true;
   private long millis;
   private Obligations obligations;
 
@@ -152,6 +153,16 @@ public final class Search {
     forBroker.clear();
   }
 
+  /** Makes the search use its overtime also after a new failure. Call it before the run. */
+  public void goOnAfterFailures() {
+    endsAtNewFailure = false;
+  }
+
+  /** After a new failure, overtime could not change the verdict. */
+  private boolean isDecided() {
+    return endsAtNewFailure && failures.hasNewFailure();
+  }
+
   private boolean within(Duration timeout) {
     return !stopped && System.nanoTime() - begun < timeout.toNanos();
   }
@@ -177,8 +188,7 @@ public final class Search {
             .toList();
     try {
       boolean told = false;
-      // After a new failure, overtime could change neither the verdict nor a gate.
-      while (!done.await(1, TimeUnit.SECONDS) && (within(time) || !failures.hasNewFailure())) {
+      while (!done.await(1, TimeUnit.SECONDS) && (within(time) || !isDecided())) {
         if (within(time)) {
           tick();
         } else if (!told) {

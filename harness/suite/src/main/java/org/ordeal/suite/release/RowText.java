@@ -203,9 +203,8 @@ final class RowText {
             .filter(one -> !one.isEmpty())
             .collect(joining("; "));
     String often = "in %d of %s".formatted(own.hits(), tries(own.size()));
-    boolean lost =
-        symptom.anomaly().equals(AnomalyKind.LOST.id())
-            && !symptom.fault().equals(ImageScenario.FAULT);
+    boolean ofImages = symptom.fault().equals(ImageScenario.FAULT);
+    boolean lost = symptom.anomaly().equals(AnomalyKind.LOST.id()) && !ofImages;
     String what =
         switch (symptom.harm()) {
           case RISK -> "No message was lost, but the settings permit a loss";
@@ -218,7 +217,7 @@ final class RowText {
                       lost
                           ? "Lost " + messages(amount)
                           : symptom.anomaly()
-                              + (amount > own.hits()
+                              + (amount > own.hits() && !ofImages
                                   ? ", " + Figures.count(amount) + " times"
                                   : ""),
                       facts.isEmpty() ? "" : " (%s)".formatted(facts),
@@ -258,7 +257,9 @@ final class RowText {
           case null -> "";
           case REGRESSION -> "; %s: a regression".formatted(baseline);
           case LARGER ->
-              "; a regression: %.0f in a try, and %.0f on the baseline (medians)"
+              (finding.symptom().fault().equals(ImageScenario.FAULT)
+                      ? "; a regression: in %.0f %% of the images, and in %.0f %% on the baseline (medians)"
+                      : "; a regression: %.0f in a try, and %.0f on the baseline (medians)")
                   .formatted(own.median(), earlier.median());
           case NEEDS_TRIALS ->
               "; %s: more trials must decide (--run, with a system as the baseline)"

@@ -118,6 +118,7 @@ public record ImageScenario(Configuration configuration, long images) implements
     Exploration exploration =
         new Exploration(request, order.invocation().store(), true, order.progress());
     exploration.instrument(testbed::instrumented);
+    exploration.prepareComparison();
     return testbed.interrupting(
         () -> {
           try {
@@ -179,11 +180,12 @@ public record ImageScenario(Configuration configuration, long images) implements
                     || failed.stream()
                         .noneMatch(
                             other -> other.shrunk() && other.anomaly().resembles(group.anomaly())))
-        .map(ImageScenario::occurrence)
+        .map(group -> occurrence(group, explored.effort().images()))
         .toList();
   }
 
-  private static Occurrence occurrence(FailureGroup group) {
+  /** The amount is a percentage, since the number of images depends on the machine's speed. */
+  private static Occurrence occurrence(FailureGroup group, long allImages) {
     ImageAnomaly anomaly = group.anomaly();
     List<String> detail = new ArrayList<>();
     Optional.ofNullable(anomaly.details().damage()).ifPresent(damage -> detail.add(damage.label()));
@@ -200,6 +202,7 @@ public record ImageScenario(Configuration configuration, long images) implements
             String.join(", ", detail),
             LossPlace.NONE,
             plain ? Harm.PLAIN_LOSS : Harm.VIOLATION);
-    return new Occurrence(symptom, group.images(), group.message());
+    long percent = Math.ceilDiv(100 * group.images(), Math.max(1, allImages));
+    return new Occurrence(symptom, percent, group.message());
   }
 }
