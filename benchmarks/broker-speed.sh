@@ -3,7 +3,7 @@
 # sends of 200 B and 4 KiB with 1, 16 and 64 threads, a pull of many messages, and the idle memory of 3 + 3,
 # for single and dledger and both flush modes. Both clusters run at once and are measured by turns, so that
 # whatever else the machine does hits both; only the ratios mean something. Each row has the rate, and the
-# processor time of all brokers for one message. About 15 minutes. The times to a new leader come from
+# processor time of all brokers for one message. About 20 minutes; twice as long with --large. The times to a new leader come from
 # start-and-failover.sh.
 # The reference broker runs with a limit of 4,096 open files.
 #
@@ -39,7 +39,7 @@ while [ $# -gt 0 ]; do
 done
 
 "$root/ordeal" --version >/dev/null # builds what is not built yet
-(cd "$root" && mvn -q -pl harness/cli -am -DskipTests test-compile) # benchmarks are in the test tree
+[ "${ORDEAL_BUILD:-}" = never ] || (cd "$root" && mvn -q -pl harness/cli -am -DskipTests test-compile) # benchmarks are in the test tree
 # The JDK is looked for where ./ordeal and the scripts of the reference broker look.
 . "$root/reference-broker/bin/launch.bash"
 work="$(mktemp -d)"

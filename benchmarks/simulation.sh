@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # Measures the simulation. Each row has a run's exit code, faults, lost messages, hash of the history,
-# known defects and options.
+# failures and options.
 #
 #   benchmarks/simulation.sh speed [N]     faults a minute: N simulated trials (8) beside one real cluster
 #   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders
 #   benchmarks/simulation.sh power [N]     N seeds (100) of a power loss of one broker, for each flush mode
 #   benchmarks/simulation.sh findings [N]  each finding that has a specification, with N seeds (1)
+#   benchmarks/simulation.sh repairs [N]   the findings with a repair or a setting that prevents them, with N seeds (1)
+#   benchmarks/simulation.sh forks         each fork that a gate has caught, in one trial like the rule that caught it
 #   benchmarks/simulation.sh reference [N] N seeds (1000) of mixed faults on the reference broker
 #   benchmarks/simulation.sh given         the trials of standard input: options of 'ordeal run', one trial a line
 #
@@ -38,6 +40,19 @@ faults_a_minute() { # threads
   awk -v seconds=$((SECONDS - begun)) '{ faults += $2 } END { print 60 * faults / seconds }' "$DIR/rows"
 }
 
+trial_like() { # a rule of the first policy
+  local features='application --rate=10 --clients=1'
+  case "$1" in
+    acks-sync-master) echo 'acknowledgements --topology=sync-master --nodes=3 --property=inSyncReplicas=3 --property=totalReplicas=3' ;;
+    stale-replica) echo 'durability --topology=controller --hardened --rate=25 --clients=1 --faults=stale-replica' ;;
+    dledger) echo 'durability --topology=dledger --rate=25 --faults=cut-off-ahead,stale-candidate --rounds=2' ;;
+    features-controller) echo "$features --topology=controller --property=allAckInSyncStateSet=true --faults=kill-and-back,same-master,refused-writes --rounds=3" ;;
+    features-dledger) echo "$features --topology=dledger --faults=raft-kill --rounds=1" ;;
+    # Crash images, conformance cases and limits are not simulated.
+    *) echo "$features --topology=single --faults=clean-restart,kill-work-due,blackout --rounds=3" ;;
+  esac | sed 's/$/ --flush=sync --nameservers=1 --runtime=simulation --seed=1/'
+}
+
 case "${1:-}" in
   speed)
     trial='application --system=5.5.1 --topology=controller --nameservers=1 --faults=kill,pause,restart --rounds=6'
@@ -66,10 +81,34 @@ case "${1:-}" in
     awk '/^- id: / { id = $3 } /^ +run:/ { print id }' "$root"/harness/*/src/main/resources/org/ordeal/*/findings/findings.yaml |
       while read -r id; do seeds "${2:-1}" "--spec=defect:$id --runtime=simulation"; done | series "$THREADS"
     ;;
+  repairs)
+    "$root/ordeal" dev detect "$root/benchmarks/forks/repairs.yaml" --build "$DIR/repaired" >&2
+    while read -r trial; do seeds "${2:-1}" "--spec=defect:$trial --runtime=simulation"; done <<EOF | series "$THREADS"
+$(printf "%s --system=dist:$DIR/repaired\n" separated-master dledger-unsynced failed-sync short-queues other-queues)
+failed-sync --property=enableRunningFlagsInFlush=true --property=writeWithoutMmap=true
+dropped-timers --property=timerEnableRetryUntilSuccess=true
+timer-loop --property=timerWheelSnapshotFlush=true
+short-queues --property=recheckReputOffsetFromCq=true
+deleted-group --property=autoCreateSubscriptionGroup=false
+EOF
+    ;;
+  forks)
+    for file in "$root"/benchmarks/forks/*.yaml; do
+      grep -q caughtBy: "$file" || continue
+      "$root/ordeal" dev detect "$file" --build "$DIR/set" >&2
+      while read -r name rule; do
+        rm -rf "${DIR:?}/$name" && mkdir -p "$DIR/$name/conf"
+        cp -al "$DIR/set/lib" "$DIR/$name/"
+        echo "$name" >"$DIR/$name/conf/forks"
+        echo "$(trial_like "$rule") --system=dist:$DIR/$name"
+      done < <(awk '$2 == "name:" { name = $3 } $1 == "caughtBy:" { print name, $2 }' "$file")
+    done >"$DIR/trials"
+    { sed 's/--system=.*/--system=5.5.1/' "$DIR/trials" | sort -u && cat "$DIR/trials"; } | series "$THREADS"
+    ;;
   reference)
     seeds "${2:-1000}" 'durability --system=reference --flush=sync --faults=mixed --time=20s --rate=20 --clients=1 --nameservers=1 --runtime=simulation' |
       series "$THREADS"
     ;;
   given) series "$THREADS" ;;
-  *) echo "simulation.sh: name one of speed, repeat, power, findings, reference and given." >&2 && exit 64 ;;
+  *) echo "simulation.sh: name one of speed, repeat, power, findings, repairs, forks, reference and given." >&2 && exit 64 ;;
 esac

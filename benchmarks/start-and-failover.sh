@@ -11,7 +11,7 @@ if [ $# -gt 0 ]; then shift; fi
 if [ $# -eq 0 ]; then set -- reference rocketmq:5.5.1; fi
 
 "$root/ordeal" --version >/dev/null # builds what is not built yet
-(cd "$root" && mvn -q -pl harness/cli -am -DskipTests test-compile) # benchmarks are in the test tree
+[ "${ORDEAL_BUILD:-}" = never ] || (cd "$root" && mvn -q -pl harness/cli -am -DskipTests test-compile) # benchmarks are in the test tree
 # The JDK is looked for where ./ordeal and the scripts of the reference broker look.
 . "$root/reference-broker/bin/launch.bash"
 lib=("$root"/harness/cli/target/lib/*.jar "$root"/harness/cli/target/test-classes)

@@ -187,17 +187,25 @@ public final class BrokerSpeed {
       if (topology != Topology.SINGLE) {
         row(topology, flush, "idle memory, MiB", memory(sides));
       }
-      for (int threads : new int[] {1, 16}) {
-        alternate(sides, side -> send(side, 1024, threads, WARM_UP_MILLIS / 2), 1);
-      }
       if (messages > 0) {
         for (Side side : sides) {
           fill(side);
         }
       }
+      // After the batches, which make the compilers begin again.
+      for (int threads : new int[] {16, 1}) {
+        alternate(sides, side -> send(side, 1024, threads, WARM_UP_MILLIS / 2), 1);
+      }
       measure(topology, flush, sides, "");
       if (LARGE_MESSAGES > 0) {
-        double[] failed = {(double) enlarge(sides.get(0)), (double) enlarge(sides.get(1))};
+        double[] failed = new double[sides.size()];
+        double[] perSecond = new double[sides.size()];
+        for (int i = 0; i < sides.size(); i++) {
+          long began = System.nanoTime();
+          failed[i] = (double) enlarge(sides.get(i));
+          perSecond[i] = LARGE_MESSAGES * 1e9 / (System.nanoTime() - began);
+        }
+        row(topology, flush, "enlarging, in batches", perSecond);
         row(topology, flush, "failed batches while enlarging", failed);
         measure(topology, flush, sides, "large: ");
       }

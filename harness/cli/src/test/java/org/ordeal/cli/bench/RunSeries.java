@@ -12,14 +12,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.cli.CommandRun;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Results;
 import org.ordeal.model.store.RunDirectory;
@@ -27,11 +28,10 @@ import org.ordeal.model.store.RunDirectory;
 /**
  * Runs the lines of its input as options of {@code ordeal run}, all in this JVM, as a campaign
  * does: {@code RunSeries DIRECTORY THREADS}. For each it prints the exit code, the number of faults
- * and of lost messages, a hash of the history, the known defects that were named, and the line.
+ * and of lost messages, a hash of the history, its failures, and the line. A failure is the id of a
+ * known defect, or {@code new:} and its anomaly.
  */
 public final class RunSeries {
-  private static final Pattern DEFECT = Pattern.compile("Known: .*? \\(([a-z0-9-]+)\\)");
-
   private RunSeries() {}
 
   public static void main(String[] arguments) throws InterruptedException, ExecutionException {
@@ -58,6 +58,7 @@ public final class RunSeries {
     }
     int faults = 0;
     long lost = 0;
+    Set<String> failures = new TreeSet<>();
     MessageDigest hash = MessageDigest.getInstance("SHA-256");
     // Rounds go on with a new cluster after one that is damaged.
     try (Stream<Path> files = Files.find(store, 3, (file, _) -> file.endsWith("results.json"))) {
@@ -66,23 +67,25 @@ public final class RunSeries {
         Results results = run.readResults();
         faults += (int) results.faults().stream().filter(FaultRecord::tookEffect).count();
         lost += results.messages().lost();
+        results.failures().stream().map(RunSeries::name).forEach(failures::add);
         hash.update(Files.readAllBytes(run.history()));
       }
     }
-    String defects =
-        DEFECT
-            .matcher(command.output())
-            .results()
-            .map(match -> match.group(1))
-            .distinct()
-            .collect(Collectors.joining(","));
     return "%d %d %d %s [%s] %s"
         .formatted(
             command.code(),
             faults,
             lost,
             HexFormat.of().formatHex(hash.digest(), 0, 8),
-            defects,
+            String.join(",", failures),
             options);
+  }
+
+  private static String name(Results.Failure failure) {
+    var known = failure.known();
+    String unnamed = failure.unrecovered().isEmpty() ? "failed-check" : "unrecovered";
+    return known != null
+        ? known.id()
+        : "new:" + failure.kind().map(AnomalyKind::id).orElse(unnamed);
   }
 }
