@@ -20,10 +20,11 @@ import org.ordeal.history.typed.Op;
  * <p>A window opens with the invocation of a send that did not succeed (failed, unknown, or never
  * ended) and closes with the first acknowledgement of a send that was invoked after it, or with the
  * end of the load. So does a send that succeeded after a second or more in which no other did:
- * where a cluster hangs, nothing needs to fail. Overlapping windows are one. The longest is the
- * recovery time (RTO) that a client saw. One refused send among others that succeed makes a window
- * of some milliseconds, which is what it was. The cluster as a whole, key {@code "*"}, is
- * unavailable while no queue can be written.
+ * where a cluster hangs, nothing needs to fail. No window contains an acknowledgement, so a cluster
+ * that serves only some clients is not out. The longest is the recovery time (RTO) that a client
+ * saw. One refused send among others that succeed makes a window of some milliseconds, which is
+ * what it was. The cluster as a whole, key {@code "*"}, is unavailable while no queue can be
+ * written.
  *
  * <p>A pause of the load is no outage: it closes a window, unless sends still fail after the pause.
  *
@@ -60,26 +61,33 @@ public record Availability(List<Unavailability> unavailability) {
   /** Measures some writes, which are in the order of their ends. */
   private static Unavailability measure(
       String key, List<Op> writes, NavigableSet<Long> pauses, long endOfLoad) {
-    TimeSpans outages = new TimeSpans();
+    List<Window> windows = new ArrayList<>();
     NavigableSet<Long> failed = new TreeSet<>();
     writes.stream().filter(op -> !op.ok()).forEach(op -> failed.add(op.startNanos()));
     long lastEnded = Long.MIN_VALUE;
     for (Op success : writes.stream().filter(Op::ok).toList()) {
+      TimeSpans gap = new TimeSpans();
+      long ended = success.endNanos();
       long waited = Math.max(success.startNanos(), lastEnded);
-      lastEnded = success.endNanos();
-      if (lastEnded - waited >= MIN_HANG_NANOS) {
-        outages.add(waited, lastEnded);
+      if (ended - waited >= MIN_HANG_NANOS) {
+        gap.add(waited, ended);
       }
       SortedSet<Long> before = failed.headSet(success.startNanos());
       if (!before.isEmpty()) {
         SortedSet<Long> paused = pauses.subSet(before.last(), success.startNanos());
-        outages.add(before.first(), paused.isEmpty() ? lastEnded : paused.first());
+        long from = Math.max(before.first(), lastEnded);
+        long to = paused.isEmpty() ? ended : paused.first();
+        if (from < to) {
+          gap.add(from, to);
+        }
         before.clear();
       }
+      windows.addAll(gap.map((from, to) -> new Window(from, to, false)));
+      lastEnded = ended;
     }
-    failed.forEach(since -> outages.add(since, endOfLoad));
-    List<Window> windows =
-        outages.map((from, to) -> new Window(from, to, to == endOfLoad && !failed.isEmpty()));
+    if (!failed.isEmpty()) {
+      windows.add(new Window(Math.max(failed.first(), lastEnded), endOfLoad, true));
+    }
     var nanos = windows.stream().mapToLong(Window::nanos).summaryStatistics();
     return new Unavailability(
         key, Math.max(0, nanos.getMax()) / 1e6, nanos.getSum() / 1e6, windows);

@@ -43,6 +43,20 @@ class AvailabilityTest {
   }
 
   @Test
+  void shouldSeeNoOutageWhileOneClientFailsAndAnotherIsServedSlowly() throws IOException {
+    LogHistory history = new LogHistory().invoke(1, "send", "1.0", null);
+    for (int i = 1; i <= 50; i++) {
+      history.at(i * 200L).invoke(3, "send", "3." + i, null).fail(3, "not the master");
+      history.at(i * 200L + 50).invoke(1 + i % 2, "send", "1." + i, null);
+      history.at(i * 200L + 100).ok(2 - i % 2, LogHistory.at(i - 1, "1." + (i - 1)));
+    }
+    history.at(10_300).ok(1, LogHistory.at(50, "1.50"));
+
+    assertThat(Availability.of(history.source()).unavailability())
+        .allSatisfy(one -> assertThat(one.longestMillis()).isBetween(100.0, 200.0));
+  }
+
+  @Test
   void shouldTellAWindowThatNoSuccessEnds() throws IOException {
     LogHistory dead = outage().at(4000).invoke(4, "send", "4.0", null);
 
