@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Results;
@@ -121,7 +122,7 @@ public record Headline(String what, String who, @Nullable Failure failure) {
       Headline words =
           first
               .kind()
-              .map(kind -> of(kind, count, acknowledged))
+              .map(kind -> of(kind, count, measured(kind, results)))
               .orElse(withoutAnomaly(first.unrecovered()));
       boolean behind = failures.stream().allMatch(Headline::isShortQueue);
       all.add(
@@ -141,6 +142,14 @@ public record Headline(String what, String who, @Nullable Failure failure) {
       all.add(of(AnomalyKind.LOST, waived, acknowledged).asWaived());
     }
     return all;
+  }
+
+  /** Early acknowledgements are counted for the whole run, also in the results of one round. */
+  private static long measured(AnomalyKind kind, Results results) {
+    return results.checks().values().stream()
+        .filter(check -> kind == AnomalyKind.NOT_DURABLE && check.check().equals("exposure"))
+        .mapToLong(CheckResult::operations)
+        .reduce(results.messages().acknowledged(), Math::max);
   }
 
   /**

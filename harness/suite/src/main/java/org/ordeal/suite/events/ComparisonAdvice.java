@@ -1,13 +1,19 @@
 package org.ordeal.suite.events;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.text.Plurals;
+import org.ordeal.reports.Warmth;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.suite.events.VariantFigures.EventLosses;
 
@@ -46,14 +52,17 @@ record ComparisonAdvice(
 
   /** Explains a failed verdict: the safer variant may still violate its stronger guarantee. */
   private String violations() {
-    List<VariantFigures> failed =
-        variants.stream().filter(one -> !one.violated().isEmpty()).toList();
-    return failed.isEmpty()
-        ? ""
-        : "; %s violated a guarantee (%s)"
-            .formatted(
-                failed.stream().map(VariantFigures::name).collect(joining(" and ")),
-                titles(events(event -> !all(one -> !one.violated().contains(event)))));
+    return variants.stream()
+        .filter(one -> !one.violated().isEmpty())
+        .collect(
+            groupingBy(
+                one -> titles(events(one.violated()::contains)),
+                LinkedHashMap::new,
+                mapping(VariantFigures::name, joining(" and "))))
+        .entrySet()
+        .stream()
+        .map(same -> "; %s violated a guarantee (%s)".formatted(same.getValue(), same.getKey()))
+        .collect(joining());
   }
 
   private String choice() {
@@ -177,10 +186,25 @@ record ComparisonAdvice(
     if (own == null || others == null) {
       return "its cost was not measured";
     }
-    return "on this machine it has %s times the median latency and %s times the throughput"
-        .formatted(
-            ratio(own.medianNanos(), others.medianNanos()),
-            ratio(own.perSecond(), others.perSecond()));
+    String speed =
+        isNoise(own.medianNanos(), others.medianNanos())
+                && isNoise(own.perSecond(), others.perSecond())
+            ? "on this machine it is about as fast"
+            : "on this machine it has %s times the median latency and %s times the throughput"
+                .formatted(
+                    ratio(own.medianNanos(), others.medianNanos()),
+                    ratio(own.perSecond(), others.perSecond()));
+    return speed + roughness(own, others);
+  }
+
+  private static boolean isNoise(long one, long other) {
+    return Math.max(one, other) <= (1 + SPEED_NOISE) * Math.min(one, other);
+  }
+
+  private static String roughness(@Nullable ClusterSpeed one, @Nullable ClusterSpeed other) {
+    return Stream.of(one, other).allMatch(speed -> speed != null && speed.warmth() == Warmth.STEADY)
+        ? ""
+        : " (no steady state)";
   }
 
   private String fastest() {
@@ -191,11 +215,12 @@ record ComparisonAdvice(
     long second = throughput(bySpeed.get(1));
     return all(one -> one.speed() != null)
             && throughput(bySpeed.getFirst()) > (1 + SPEED_NOISE) * second
-        ? "; %s had %s times the throughput of %s"
+        ? "; %s had %s times the throughput of %s%s"
             .formatted(
                 bySpeed.getFirst().name(),
                 ratio(throughput(bySpeed.getFirst()), second),
-                bySpeed.get(1).name())
+                bySpeed.get(1).name(),
+                roughness(bySpeed.getFirst().speed(), bySpeed.get(1).speed()))
         : "";
   }
 

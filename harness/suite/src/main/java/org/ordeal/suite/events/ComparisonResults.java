@@ -193,6 +193,7 @@ public final class ComparisonResults {
                 SectionStyle.COMPARISON,
                 List.of(
                     "Losses, exposure and outages are of one real trial for each event, unless a row says simulated.",
+                    "Exposure and outages are of cold JVMs. Exposure leaves out the power losses if there are other events, since Ordeal holds syncs back before them.",
                     "Speed is of a real cluster without faults. All its nodes share this machine, so trust the ratios only."),
                 table()));
     boolean complete = !subject.broken() && whyUnfinished.isEmpty();

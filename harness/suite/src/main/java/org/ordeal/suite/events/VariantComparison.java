@@ -35,7 +35,7 @@ public final class VariantComparison {
   /** The workload of all its runs. */
   public static final String WORKLOAD = "durability";
 
-  /** Time after which no further seed is simulated, unless the user gives their number. */
+  /** Time for the simulated trials, unless the user gives their number. */
   public static final Duration SIMULATION_TIME = Duration.ofSeconds(90);
 
   /** Simulated trials of each event and variant within that time, at most. */
@@ -141,8 +141,11 @@ public final class VariantComparison {
   private void simulate() throws InterruptedException {
     long end = System.nanoTime() + SIMULATION_TIME.toNanos();
     int wanted = Objects.requireNonNullElse(seeds, MAX_SEEDS);
+    testbed.showing(_ -> {}); // The stages of runs that go side by side would interleave.
     int done = 0;
-    while (done < wanted && (seeds != null || System.nanoTime() < end)) {
+    long batchNanos = 0;
+    while (done < wanted && (seeds != null || System.nanoTime() + batchNanos < end)) {
+      long begun = System.nanoTime();
       List<Job<Object>> jobs = new ArrayList<>();
       int batch =
           Math.clamp(testbed.atOnce(Footprint.PROCESSOR) / variants.size(), 1, wanted - done);
@@ -155,6 +158,7 @@ public final class VariantComparison {
       }
       campaign().run(jobs);
       done += batch;
+      batchNanos = System.nanoTime() - begun;
       testbed.log("Simulated trials of each event and variant: %d".formatted(done));
     }
   }

@@ -33,6 +33,31 @@ class ComparisonAdviceTest {
   }
 
   @Test
+  void shouldNameEachVariantsOwnViolationsAndNoCostThatIsNoise() {
+    var rising = new ClusterSpeed(Warmth.WARMED, 1_436, exposed(1_000, 8));
+    var sync =
+        new VariantFigures(
+            SYNC,
+            Map.of(),
+            Map.of(KILL, KEPT, POWER_ALL, KEPT),
+            Set.of(KILL),
+            exposed(0, 0),
+            rising);
+    var async =
+        new VariantFigures(
+            ASYNC,
+            Map.of(),
+            Map.of(KILL, KEPT, POWER_ALL, LOST),
+            Set.of(KILL, POWER_ALL),
+            exposed(990, 400),
+            new ClusterSpeed(Warmth.STEADY, 1_254, exposed(1_000, 7)));
+
+    assertThat(advice(sync, async))
+        .endsWith(
+            "it is about as fast (no steady state); SYNC_FLUSH violated a guarantee (master killed); ASYNC_FLUSH violated a guarantee (master killed, all lose power).");
+  }
+
+  @Test
   void shouldSayThatSyncFlushChangesNothingWhateverTheAmountsOfLosses() {
     VariantFigures sync = variant(SYNC, KEPT, new EventLosses(10, 7, 30), exposed(200, 8));
     VariantFigures async = variant(ASYNC, KEPT, LOST, exposed(350, 40));
