@@ -43,7 +43,7 @@ public interface DiskModel {
     /** Returns what is equal for all that have opened the same file. */
     Object identity();
 
-    /** Writes, and returns how many bytes had room: at least one, if there are any. */
+    /** Writes the first bytes, and returns their number: at least one, if there are any. */
     int write(long position, MemorySegment bytes) throws DiskError;
 
     /** Takes pages of a mapping. It never waits, and the next sync reports a failure. */

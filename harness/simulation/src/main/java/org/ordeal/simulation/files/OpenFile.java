@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.simulation.files.DiskModel.DiskError;
 import org.ordeal.simulation.files.DiskModel.DiskFile;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.SimulatedThread;
@@ -17,7 +18,7 @@ public final class OpenFile {
   /** The real call that follows the model's. */
   @FunctionalInterface
   public interface RealWrite {
-    void write(int length) throws IOException;
+    void write(int offset, int length) throws IOException;
   }
 
   final @Nullable DiskModel disk;
@@ -50,18 +51,32 @@ public final class OpenFile {
     SimulatedThread caller = SimulatedThread.caller();
     caller.didStore();
     if (file == null || disk == null || bytes.byteSize() == 0) {
-      real.write((int) bytes.byteSize());
+      real.write(0, (int) bytes.byteSize());
       return (int) bytes.byteSize();
     }
     caller.kernel().mayPreempt(caller);
 
-    int length = file.write(position == AT_POSITION ? position() : position, bytes);
-    real.write(length);
-    disk.finishCall();
+    int done = 0;
+    // As on Linux, only an error makes a write short. Programs rely on that.
+    while (done < bytes.byteSize()) {
+      int length;
+      try {
+        length =
+            file.write(position == AT_POSITION ? position() : position + done, bytes.asSlice(done));
+      } catch (DiskError refused) {
+        if (done == 0) {
+          throw refused;
+        }
+        break;
+      }
+      real.write(done, length);
+      disk.finishCall();
+      done += length;
+    }
     if (syncsEachWrite) {
       sync(true);
     }
-    return length;
+    return done;
   }
 
   private long position() throws IOException {

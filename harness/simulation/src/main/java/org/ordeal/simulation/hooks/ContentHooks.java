@@ -145,18 +145,14 @@ public final class ContentHooks {
     }
   }
 
-  private interface RealStreamWrite {
-    void write(int offset, int length) throws IOException;
-  }
-
   /** Writes as a stream does: again and again, until all is written or a write fails. */
   private static void writeFully(
-      OpenFile open, byte[] bytes, int offset, int length, RealStreamWrite real)
+      OpenFile open, byte[] bytes, int offset, int length, OpenFile.RealWrite real)
       throws IOException {
     for (int done = 0; done < length; ) {
       int from = offset + done;
       MemorySegment rest = MemorySegment.ofArray(bytes).asSlice(from, length - done);
-      done += open.write(OpenFile.AT_POSITION, rest, fits -> real.write(from, fits));
+      done += open.write(OpenFile.AT_POSITION, rest, (at, fits) -> real.write(from + at, fits));
     }
   }
 
@@ -211,7 +207,7 @@ public final class ContentHooks {
         : open.write(
             OpenFile.AT_POSITION,
             memory(address, length),
-            fits -> JdkFiles.write(file, address, fits));
+            (at, fits) -> JdkFiles.write(file, address + at, fits));
   }
 
   @Intercepts("sun/nio/ch/UnixFileDispatcherImpl.pwrite0")
@@ -223,7 +219,7 @@ public final class ContentHooks {
         : open.write(
             position,
             memory(address, length),
-            fits -> JdkFiles.writeAt(file, address, fits, position));
+            (at, fits) -> JdkFiles.writeAt(file, address + at, fits, position + at));
   }
 
   @Intercepts("sun/nio/ch/UnixFileDispatcherImpl.writev0")

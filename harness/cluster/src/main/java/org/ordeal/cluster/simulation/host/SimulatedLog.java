@@ -13,6 +13,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.SimulatedThread;
@@ -66,7 +67,8 @@ public final class SimulatedLog implements Closeable {
       FormattingTuple line =
           thrown == null
               ? MessageFormatter.arrayFormat(pattern, arguments)
-              : MessageFormatter.arrayFormat(pattern, arguments, thrown);
+              : MessageFormatter.arrayFormat(
+                  pattern, Objects.requireNonNullElse(arguments, new Object[0]), thrown);
       process
           .service(SimulatedLog.class, () -> new SimulatedLog(process))
           .write(logger, level, line);
