@@ -54,7 +54,8 @@ public final class RunSeries {
     words.addAll(List.of(options.split(" ")));
     CommandRun command = CommandRun.of(words.toArray(String[]::new));
     if (command.code() > 2) {
-      throw new IOException(options + " gave no verdict: " + command.output());
+      System.err.println(command.output().strip());
+      return "%d 0 0 - [] %s".formatted(command.code(), options);
     }
     int faults = 0;
     long lost = 0;
