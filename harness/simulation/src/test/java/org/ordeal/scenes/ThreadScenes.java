@@ -100,6 +100,20 @@ public final class ThreadScenes {
     return NAMES + " " + seen;
   }
 
+  public static Object keepHandlersApart() throws InterruptedException {
+    List<String> seen = new ArrayList<>();
+    Thread.setDefaultUncaughtExceptionHandler((_, failure) -> seen.add(failure.toString()));
+    Stage.start(() -> seen.add("other: " + Thread.getDefaultUncaughtExceptionHandler()));
+    Thread.sleep(1_000);
+    new Thread(
+            () -> {
+              throw new IllegalStateException();
+            })
+        .start();
+    Thread.sleep(1_000);
+    return seen;
+  }
+
   private static Object end(boolean kill) throws InterruptedException {
     List<String> seen = new ArrayList<>();
     SimulatedProcess other =

@@ -56,7 +56,8 @@ class SimulationTest {
       timeOutAFuture   | late
       loseAnUpdate     | true
       keepStaticsApart | [first] [[second], nobody]
-      kill             | 137 []
+      keepHandlersApart | [other: null, java.lang.IllegalStateException]
+          kill             | 137 []
       terminate        | 143 [hook]
       pause            | 2 3
       failAThread      | false 1 true

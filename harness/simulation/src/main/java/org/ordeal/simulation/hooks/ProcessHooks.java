@@ -62,6 +62,16 @@ public final class ProcessHooks {
     SimulatedProcess.current().halt(code);
   }
 
+  @Diverts("java/lang/Thread.getDefaultUncaughtExceptionHandler")
+  public static Thread.@Nullable UncaughtExceptionHandler uncaughtHandler() {
+    return SimulatedProcess.current().uncaughtHandler();
+  }
+
+  @Diverts("java/lang/Thread.setDefaultUncaughtExceptionHandler")
+  public static void setUncaughtHandler(Thread.@Nullable UncaughtExceptionHandler handler) {
+    SimulatedProcess.current().setUncaughtHandler(handler);
+  }
+
   @Diverts("java/lang/Runtime.addShutdownHook")
   public static void addShutdownHook(Runtime runtime, Thread hook) {
     SimulatedProcess.current().shutdownHooks().add(hook);

@@ -41,6 +41,7 @@ public final class SimulatedProcess {
   private long resourcesAdded;
   private @Nullable List<SimulatedThread> held;
   private boolean exiting;
+  private Thread.@Nullable UncaughtExceptionHandler uncaughtHandler;
   private OptionalInt exitCode = OptionalInt.empty();
 
   SimulatedProcess(Kernel kernel, ProcessSetup setup, int pid) {
@@ -55,6 +56,15 @@ public final class SimulatedProcess {
   /** Returns the process of the calling thread. */
   public static SimulatedProcess current() {
     return SimulatedThread.caller().process;
+  }
+
+  /** Returns its own default handler of uncaught exceptions; null for none. */
+  public Thread.@Nullable UncaughtExceptionHandler uncaughtHandler() {
+    return uncaughtHandler;
+  }
+
+  public void setUncaughtHandler(Thread.@Nullable UncaughtExceptionHandler handler) {
+    uncaughtHandler = handler;
   }
 
   void startMain(EntryPoint main) {
