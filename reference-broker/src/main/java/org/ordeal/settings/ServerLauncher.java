@@ -79,6 +79,7 @@ public abstract class ServerLauncher<S extends ServerLauncher.ServerSettings> {
         out.print(PropertyFile.format(settings.effective()));
         return 0;
       }
+      OutOfMemoryExit.install();
       out.println(start(settings));
       new CountDownLatch(1).await();
     } catch (SettingsException | IOException e) {

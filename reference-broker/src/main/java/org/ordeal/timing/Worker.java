@@ -56,7 +56,7 @@ public final class Worker implements Executor, AutoCloseable {
       task.run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (Exception e) {
+    } catch (Exception | OutOfMemoryError e) {
       LOG.error("A task of {} has failed.", name, e);
     }
   }
