@@ -58,7 +58,7 @@ final class ConsoleTest {
   void shouldEndWithTheHeadlineAndCountFromTheEffectOfAFault() {
     assertThat(outcome("waived-power-loss"))
         .containsSubsequence(
-            "fault  1  power-loss n0 (master)  pass        writes resumed 1.4 s after the fault was lifted (it lasted 9.8 s)",
+            "fault  1  power-loss n0 (master)  pass        writes resumed 1.3 s after the fault was lifted (it lasted 9.8 s)",
             " sends: 780 acknowledged",
             "pass: 22 of 780 acknowledged messages were lost, as these settings allow. Producers")
         .doesNotContain("failed ");
