@@ -82,9 +82,9 @@ public final class VariantComparison {
   public Duration expectedTime() {
     Duration all = Duration.ZERO;
     for (ClusterVariant variant : variants) {
-      long start = 20 + 8L * variant.cluster().cluster().brokers().size();
+      long start = 50 + 8L * variant.cluster().cluster().brokers().size();
       all =
-          all.plusSeconds(start + 20L * events.size()).plus(TestEvent.speedTime(variant.cluster()));
+          all.plusSeconds(start + 30L * events.size()).plus(TestEvent.speedTime(variant.cluster()));
     }
     Duration simulation =
         seeds == null ? SIMULATION_TIME : Duration.ofSeconds(10L * seeds * variants.size());
