@@ -2,8 +2,8 @@
 # Measures the simulation. Each row has a run's exit code, faults, lost messages, hash of the history,
 # failures and options.
 #
-#   benchmarks/simulation.sh speed [N]     faults a minute: N simulated trials (8) beside one real cluster
-#   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders
+#   benchmarks/simulation.sh speed [N]     faults a minute: N simulated trials (14), and one real cluster
+#   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders, one beside a busy loop
 #   benchmarks/simulation.sh power [N]     N seeds (100) of a power loss of one broker, for each flush mode
 #   benchmarks/simulation.sh findings [N]  each finding that has a specification, with N seeds (1)
 #   benchmarks/simulation.sh repairs [N]   the findings with a repair or a setting that prevents them, with N seeds (1)
@@ -34,10 +34,11 @@ seeds() { # count options
   for ((seed = 1; seed <= $1; seed++)); do echo "$2 --seed=$seed"; done
 }
 
-faults_a_minute() { # threads
-  local begun=$SECONDS
-  series "$1" | tee "$DIR/rows" >&2
-  awk -v seconds=$((SECONDS - begun)) '{ faults += $2 } END { print 60 * faults / seconds }' "$DIR/rows"
+faults_a_minute() { # threads; prints the figure of all trials, and that of their second half
+  local begun=$SECONDS row
+  series "$1" | while read -r row; do echo "$((SECONDS - begun)) $row"; done | tee "$DIR/rows" >&2
+  awk '{ at[NR] = $1; faults[NR] = faults[NR - 1] + $3 }
+    END { half = int(NR / 2); print 60 * faults[NR] / at[NR], 60 * (faults[NR] - faults[half]) / (at[NR] - at[half]) }' "$DIR/rows"
 }
 
 trial_like() { # a rule of the first policy
@@ -57,9 +58,9 @@ case "${1:-}" in
   speed)
     trial='application --system=5.5.1 --topology=controller --nameservers=1 --faults=kill,pause,restart --rounds=6'
     real="$(seeds 1 "$trial" | faults_a_minute 1)"
-    simulated="$(seeds "${2:-8}" "$trial --runtime=simulation" | faults_a_minute "$THREADS")"
-    awk -v real="$real" -v simulated="$simulated" \
-      'BEGIN { printf "faults a minute: %.1f real, %.1f simulated; ratio %.1f\n", real, simulated, simulated / real }'
+    simulated="$(seeds "${2:-14}" "$trial --runtime=simulation" | faults_a_minute "$THREADS")"
+    echo "$real $simulated" |
+      awk '{ printf "faults a minute: %.2f real, %.1f simulated, %.1f warm; ratios %.1f and %.1f\n", $1, $3, $4, $3 / $1, $4 / $1 }'
     ;;
   repeat)
     clusters=(5.5.1:{single,async-master,sync-master,controller,dledger} reference:{single,dledger} 4.9.7:dledger)
@@ -68,6 +69,8 @@ case "${1:-}" in
       echo "durability --system=${cluster%:*} --topology=${cluster#*:} --time=10s --rate=30 --runtime=simulation --seed=$seed"
     done >"$DIR/trials"
     series "$THREADS" <"$DIR/trials" | tee "$DIR/forward"
+    trap 'jobs -p | xargs -r kill' EXIT
+    timeout 2h sh -c 'while :; do :; done' & # a busy machine
     tac "$DIR/trials" | series "$THREADS" | tac >"$DIR/backward"
     diff "$DIR/forward" "$DIR/backward"
     echo "All $(wc -l <"$DIR/trials") histories are equal."

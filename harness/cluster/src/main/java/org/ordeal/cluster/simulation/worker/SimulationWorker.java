@@ -4,10 +4,12 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.runtime.Machine;
@@ -32,8 +35,8 @@ final class SimulationWorker {
   /** Builds whose classes one worker holds. */
   private static final int MAX_BUILDS = 3;
 
-  /** Trials after which a worker is replaced: a killed RocksDB leaves native memory behind. */
-  private static final int MAX_TRIALS = 200;
+  /** Memory at which a worker is replaced: a killed RocksDB leaves native memory behind. */
+  private static final long MAX_RESIDENT_KIB = 5L << 19;
 
   private static final List<String> FLAGS =
       List.of(
@@ -44,7 +47,10 @@ final class SimulationWorker {
           "-XX:-UsePerfData",
           "-XX:MetaspaceSize=512m",
           "-XX:ReservedCodeCacheSize=400m",
-          "-XX:TieredStopAtLevel=1",
+          // Code that only some trials run would be taken for cold, and compiled again.
+          "-XX:-UseCodeCacheFlushing",
+          "-XX:+UseTransparentHugePages",
+
           // Standard output carries the events.
           "-XX:+DisplayVMOutputToStderr",
           "-XX:+ErrorFileToStderr",
@@ -74,13 +80,16 @@ final class SimulationWorker {
   private final ObjectOutputStream orders;
   private final BufferedReader events;
   private final Map<List<String>, String> digestsByBuild = new HashMap<>();
-  private int trials;
+  private final Compilers compilers;
 
-  SimulationWorker(JdkPatch patch, List<String> moreOptions) throws IOException {
+  SimulationWorker(JdkPatch patch, Compilers compilers, List<String> moreOptions)
+      throws IOException {
+    this.compilers = compilers;
     directory = Files.createTempDirectory("ordeal-simulation");
     List<String> command = new ArrayList<>(List.of(Machine.java()));
     command.addAll(patch.jvmOptions());
     command.addAll(FLAGS);
+    command.addAll(compilers.options);
     command.addAll(List.of("-Djava.io.tmpdir=" + directory, "-Duser.home=" + directory));
     command.addAll(moreOptions);
     command.addAll(
@@ -118,14 +127,33 @@ final class SimulationWorker {
             .distinct()
             .count();
     return process.isAlive()
-        && trials < MAX_TRIALS
+        && residentKib() < MAX_RESIDENT_KIB
         && all.size() <= MAX_BUILDS
         && (rocksDbs <= 1 || all.size() == digestsByBuild.size());
   }
 
+  private long residentKib() {
+    try (Stream<String> status = Files.lines(Path.of("/proc/%d/status".formatted(process.pid())))) {
+      return status
+          .filter(line -> line.startsWith("RssAnon:"))
+          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+          .sum();
+    } catch (IOException | UncheckedIOException ended) {
+      return Long.MAX_VALUE;
+    }
+  }
+
+  Compilers compilers() {
+    return compilers;
+  }
+
+  Duration processorTime() {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO);
+  }
+
   /** Runs a trial, and passes its events on. After an exception or a broken trial, end it. */
   TrialEnd run(TrialOrder order, BiConsumer<String, String> listener) throws InterruptedException {
-    trials++;
+
     for (int i = 0; i < order.builds().size(); i++) {
       digestsByBuild.put(order.builds().get(i), order.buildDigests().get(i));
     }

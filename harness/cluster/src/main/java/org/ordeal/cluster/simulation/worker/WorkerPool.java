@@ -1,10 +1,12 @@
 package org.ordeal.cluster.simulation.worker;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.failure.EnvironmentException;
@@ -16,11 +18,15 @@ import org.ordeal.simulation.patch.JdkPatch;
  */
 public final class WorkerPool implements AutoCloseable {
 
+  private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
   private static final WorkerPool SHARED = new WorkerPool(optionsOfUser());
 
   private final List<String> options;
-  private final Semaphore processors = new Semaphore(Runtime.getRuntime().availableProcessors());
+  private final Semaphore processors = new Semaphore(PROCESSORS);
   private final Deque<SimulationWorker> idle = new ConcurrentLinkedDeque<>();
+
+  /** Processor time of all trials so far. */
+  private final AtomicLong spentNanos = new AtomicLong();
 
   /** Makes a pool whose JVMs get further options. */
   public WorkerPool(List<String> options) {
@@ -50,7 +56,9 @@ public final class WorkerPool implements AutoCloseable {
       SimulationWorker worker = workerFor(order);
       boolean reusable = false;
       try {
+        Duration before = worker.processorTime();
         TrialEnd end = worker.run(order, listener);
+        spentNanos.addAndGet(Math.max(0, worker.processorTime().minus(before).toNanos()));
         reusable = end.finished();
         return end;
       } finally {
@@ -66,14 +74,15 @@ public final class WorkerPool implements AutoCloseable {
   }
 
   private SimulationWorker workerFor(TrialOrder order) {
+    Compilers compilers = Compilers.after(Duration.ofNanos(spentNanos.get() / PROCESSORS));
     for (SimulationWorker warm = idle.poll(); warm != null; warm = idle.poll()) {
-      if (warm.accepts(order)) {
+      if (warm.compilers() == compilers && warm.accepts(order)) {
         return warm;
       }
       warm.end();
     }
     try {
-      return new SimulationWorker(patch(), options);
+      return new SimulationWorker(patch(), compilers, options);
     } catch (JdkPatch.UnknownJdkException unknown) {
       throw new EnvironmentException(String.valueOf(unknown.getMessage()), unknown);
     } catch (IOException failed) {

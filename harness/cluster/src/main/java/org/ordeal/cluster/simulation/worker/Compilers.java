@@ -1,0 +1,38 @@
+package org.ordeal.cluster.simulation.worker;
+
+import java.time.Duration;
+import java.util.List;
+
+/** The just-in-time compilers of a worker. They change its speed, and never a history. */
+enum Compilers {
+  /** C1 alone: the first trial takes half the time. */
+  QUICK(List.of("-XX:TieredStopAtLevel=1")),
+
+  /**
+   * C2 too: later trials take about half the time. A cluster has thousands of warm methods and no
+   * hot one, so deep inlining would only cost.
+   */
+  THOROUGH(
+      List.of(
+          "-XX:MaxInlineLevel=6",
+          "-XX:FreqInlineSize=100",
+          "-XX:InlineSmallCode=800",
+          "-XX:LoopOptsCount=5",
+          "-XX:LoopUnrollLimit=0",
+          "-XX:Tier4InvocationThreshold=8000",
+          "-XX:CICompilerCount=2"));
+
+  /** By then, the quick code has lost about as much as a change to the thorough one costs. */
+  private static final Duration LONG_WORK = Duration.ofMinutes(2);
+
+  final List<String> options;
+
+  Compilers(List<String> options) {
+    this.options = options;
+  }
+
+  /** Returns those for a processor that has simulated for some time, and may go on as long. */
+  static Compilers after(Duration simulating) {
+    return simulating.compareTo(LONG_WORK) < 0 ? QUICK : THOROUGH;
+  }
+}
