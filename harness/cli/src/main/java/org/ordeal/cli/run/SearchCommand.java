@@ -1,19 +1,26 @@
 package org.ordeal.cli.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.kubernetes.ShardOptions;
+import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
+import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.history.Verdict;
+import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
@@ -31,6 +38,8 @@ import org.ordeal.suite.search.BugSearch;
 import org.ordeal.suite.search.SearchBudget;
 import org.ordeal.suite.search.SearchProgress;
 import org.ordeal.suite.search.SearchRequest;
+import org.ordeal.suite.search.SearchResults;
+import org.ordeal.suite.search.SearchSubject;
 import org.ordeal.suite.search.SymptomRow;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +56,9 @@ import picocli.CommandLine.Option;
     footer = {
       "  ordeal search --system 5.5.1 --time 10m",
       "  ordeal search --system dist:build --baseline 5.5.1 --time 8h",
-      "  ordeal search --system dist:build --time 8h --shard 2/4"
+      "  ordeal search --system dist:build --time 8h --shard 2/4 --store shard2",
+      "  ordeal search --merge shard1,shard2,shard3,shard4",
+      "  ordeal search --system dist:build --time 8h --kubernetes ordeal --shards 8"
     })
 public final class SearchCommand extends Subcommand {
   /** The system property that leaves all shrinking to a later call. */
@@ -112,6 +123,15 @@ public final class SearchCommand extends Subcommand {
       description = "This machine's share of the trials. Default: ${DEFAULT-VALUE}.")
   private String shard;
 
+  @Option(
+      names = "--merge",
+      paramLabel = "DIR",
+      split = ",",
+      description = "Run nothing: report the searches in these stores as one.")
+  private List<Path> merge = List.of();
+
+  @Mixin private ShardOptions kubernetes;
+
   @Option(names = "--dry-run", description = "Print the first trials, and start nothing.")
   private boolean dryRun;
 
@@ -128,10 +148,27 @@ public final class SearchCommand extends Subcommand {
       throw new UsageException("--trials must be at least 1.");
     }
     if (dryRun) {
-      refuse("has no effect with --dry-run", "--json");
+      refuse("has no effect with --dry-run", "--json", "--kubernetes");
     }
+    boolean asJob = kubernetes.asked();
     Shard share = Shard.parse(shard);
-    Console console = Console.of(spec, json);
+    Console console = Console.of(spec, json || kubernetes.prints());
+    if (!merge.isEmpty()) {
+      refuse(
+          "has no effect with --merge",
+          "--system",
+          "--baseline",
+          "--time",
+          "--trials",
+          "--seed",
+          "--topology",
+          "--property",
+          "--shard",
+          "--dry-run",
+          "--kubernetes",
+          "--store");
+      return print(SearchResults.merged(merge), false, null, console).number();
+    }
     int processors = Runtime.getRuntime().availableProcessors();
     Testbed testbed =
         console.testbed().sideBySide(processors, Machine.availableMebibytes().orElse(0L));
@@ -161,11 +198,34 @@ public final class SearchCommand extends Subcommand {
             limits,
             share,
             Testbed.harnessDigest());
+    if (asJob) {
+      return inPods(request, space, console);
+    }
     try (BugSearch search =
         BugSearch.open(request, space, testbed, store.directory("search"), commandLine())) {
-      return console.interruptible(
-          "The search was interrupted.", () -> run(search, space, console));
+      return console.interruptible("The search was interrupted.", () -> run(search, console));
     }
+  }
+
+  private int inPods(SearchRequest request, TrialSpace space, Console console) {
+    Path folder = store.directory("search").resolve("shards");
+    List<String> systems =
+        Stream.concat(Stream.of(request.build()), Stream.ofNullable(request.baseline()))
+            .map(BuildName::system)
+            .toList();
+    List<String> arguments = List.of(kubernetes.share(), "--store=" + PodMain.RESULTS);
+    return kubernetes.run(
+        console,
+        new PodWork(systems, false, folder, true, arguments),
+        shards -> {
+          List<Path> folders = shards.stream().map(ShardResult::folder).toList();
+          SearchResults results =
+              SearchResults.mergedFor(SearchSubject.of(request, space), folders);
+          // The results of a pod that has failed may be those of an earlier call.
+          ExitCode pods = ShardOptions.worst(shards.stream().map(ShardResult::exitCode));
+          return ShardOptions.worst(
+              Stream.of(pods, print(results, pods != ExitCode.PASS, folder, console)));
+        });
   }
 
   private static SystemUnderTest resolve(Testbed testbed, String name) {
@@ -173,7 +233,7 @@ public final class SearchCommand extends Subcommand {
     return testbed.system(run.withCluster(run.cluster().withRuntime(Servers.SIMULATION)));
   }
 
-  private ExitCode run(BugSearch search, TrialSpace space, Console console) {
+  private ExitCode run(BugSearch search, Console console) {
     int before = search.state().effort().trials();
     if (before > 0) {
       console.log("Continuing after %d trials.".formatted(before));
@@ -187,16 +247,25 @@ public final class SearchCommand extends Subcommand {
       interrupted = true;
       console.log("The search was interrupted. The same command continues it.");
     }
-    SearchProgress state = search.state();
-    SearchText.report(state, space, search.directory()).forEach(console::summary);
+    return print(search.results(), interrupted, search.directory(), console);
+  }
+
+  private ExitCode print(
+      SearchResults found, boolean unfinished, @Nullable Path directory, Console console) {
+    SearchProgress state = found.state();
+    SearchText.report(found).forEach(console::summary);
     Verdict verdict =
-        interrupted && state.verdict() == Verdict.PASS ? Verdict.UNKNOWN : state.verdict();
-    console.verdict(verdict, SearchText.headline(state));
-    console.summary("results " + search.directory());
+        unfinished && state.verdict() == Verdict.PASS ? Verdict.UNKNOWN : state.verdict();
+    console.verdict(
+        verdict,
+        verdict == state.verdict() ? SearchText.headline(state) : "The search did not finish.");
+    if (directory != null) {
+      console.summary("results " + directory);
+    }
     if (json) {
       ObjectNode results = (ObjectNode) Documents.tree(state);
-      results.put("verdict", verdict.label()).put("directory", search.directory().toString());
-      results.set("unsetSwitches", Documents.tree(space.unsetSwitches(state.settings())));
+      results.put("verdict", verdict.label()).put("directory", Objects.toString(directory, null));
+      results.set("unsetSwitches", Documents.tree(found.unsetSwitches()));
       console.result(results.toString());
     }
     return ExitCode.of(verdict);

@@ -1,6 +1,5 @@
 package org.ordeal.cli.run;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.ordeal.suite.draw.Setting;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.search.SearchProgress;
 import org.ordeal.suite.search.SearchProgress.SearchEffort;
+import org.ordeal.suite.search.SearchResults;
 import org.ordeal.suite.search.SymptomRow;
 import org.ordeal.suite.search.TrialStory;
 
@@ -83,7 +83,8 @@ final class SearchText {
   }
 
   /** Tells each witness once, with all symptoms that it shows. */
-  static List<String> report(SearchProgress state, TrialSpace space, Path directory) {
+  static List<String> report(SearchResults results) {
+    SearchProgress state = results.state();
     Map<String, List<SymptomRow>> byRun = new LinkedHashMap<>();
     state
         .rows()
@@ -106,11 +107,10 @@ final class SearchText {
                     first.witness().trial(), first.shrunk() ? "shrunk" : "not fully shrunk"));
         TrialStory.of(first.witness().spec()).forEach(line -> lines.add("    " + line));
       }
-      Path run = directory.resolve(first.witness().directory());
-      lines.add("  ordeal run --spec " + ShellWords.quoted(run.toString()));
+      lines.add("  ordeal run --spec " + ShellWords.quoted(first.witness().directory()));
     }
     lines.add("");
-    List<String> unset = space.unsetSwitches(state.settings());
+    List<String> unset = results.unsetSwitches();
     if (!unset.isEmpty()) {
       lines.add(
           "Changed code reads these switches, and no trial has set them: %s."

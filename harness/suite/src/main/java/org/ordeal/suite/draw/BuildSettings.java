@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.format.TextFiles;
@@ -159,12 +160,22 @@ final class BuildSettings {
         : Optional.empty();
   }
 
+  private static Optional<List<String>> listed(String name) {
+    return RULES.stream()
+        .filter(rule -> rule.names.matcher(name).matches())
+        .map(ValueRule::values)
+        .findFirst();
+  }
+
+  static Map<String, String> companions(String name) {
+    return listed(name).orElse(List.of()).stream()
+        .filter(word -> word.startsWith("+"))
+        .map(word -> word.substring(1).split("=", 2))
+        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+  }
+
   private static List<String> values(Declared key) {
-    Optional<List<String>> listed =
-        RULES.stream()
-            .filter(rule -> rule.names.matcher(key.name).matches())
-            .map(ValueRule::values)
-            .findFirst();
+    Optional<List<String>> listed = listed(key.name);
     if (GivenProperties.decided(key.name)
         || Secrets.isSecret(key.name)
         || listed.equals(Optional.of(List.of("-")))) {

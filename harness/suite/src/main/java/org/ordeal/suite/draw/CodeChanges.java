@@ -1,76 +1,52 @@
 package org.ordeal.suite.draw;
 
-import com.google.common.collect.HashMultimap;
-import com.google.common.collect.SetMultimap;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ordeal.suite.draw.CallGraph.MethodName;
 
 /**
- * The methods in which a build differs from its baseline, and the settings behind which they lie.
- * Immutable.
+ * The difference of a build to its baseline. Immutable.
  *
- * @param methods changed or new, such as {@code CommitLog.asyncPutMessage}; in order
- * @param read the names of the fields of configuration classes that these methods read
- * @param near those that only their direct callers and callees read
+ * @param methods changed or new, in order of their names
  */
-public record CodeChanges(List<String> methods, Set<String> read, Set<String> near) {
+public record CodeChanges(List<ChangedMethod> methods) {
   /** The changes of a build that has no baseline. */
-  public static final CodeChanges NONE = new CodeChanges(List.of(), Set.of(), Set.of());
-
-  /** A method that reads more settings builds a server, and says nothing about one feature. */
-  private static final int MAX_NEAR_READS = 12;
-
-  /** A method without its parameters: overloads count as one. */
-  private record MethodName(String owner, String name) {
-    boolean ofConfiguration() {
-      return BuildSettings.isConfiguration(owner);
-    }
-  }
+  public static final CodeChanges NONE = new CodeChanges(List.of());
 
   public CodeChanges {
     methods = List.copyOf(methods);
-    read = Set.copyOf(read);
-    near = Set.copyOf(near);
   }
 
-  /** Compares two builds. */
+  /** Compares two builds. Of a configuration class, only the methods that read a setting count. */
   public static CodeChanges between(BuildClasses build, BuildClasses baseline) {
     Set<MethodName> changed = changedMethods(build, baseline);
-    SetMultimap<MethodName, MethodName> calls = HashMultimap.create();
-    SetMultimap<MethodName, String> fields = HashMultimap.create();
-    for (String owner : changed.isEmpty() ? Set.<String>of() : build.names()) {
-      build.find(owner).orElseThrow().methods().forEach(one -> index(owner, one, calls, fields));
+    if (changed.isEmpty()) {
+      return NONE;
     }
-    Set<String> read = new HashSet<>();
-    Set<String> near = new HashSet<>();
-    changed.forEach(method -> read.addAll(reads(method, calls, fields, new HashSet<>())));
-    for (Map.Entry<MethodName, MethodName> call : calls.entries()) {
-      if (changed.contains(call.getKey()) != changed.contains(call.getValue())) {
-        MethodName neighbour = changed.contains(call.getKey()) ? call.getValue() : call.getKey();
-        Set<String> own = reads(neighbour, calls, fields, new HashSet<>());
-        near.addAll(own.size() <= MAX_NEAR_READS ? own : Set.of());
-      }
-    }
-    near.removeAll(read);
-    List<String> names =
+    CallGraph graph = new CallGraph(build);
+    return new CodeChanges(
         changed.stream()
-            .filter(method -> !method.ofConfiguration() && !method.name.startsWith("<"))
-            .map(method -> method.owner.replaceFirst(".*/", "") + "." + method.name)
-            .distinct()
-            .sorted()
-            .toList();
-    return new CodeChanges(names, read, near);
+            .map(graph::describe)
+            .filter(
+                method ->
+                    !BuildSettings.isConfiguration(method.owner()) || !method.read().isEmpty())
+            .sorted(Comparator.comparing(ChangedMethod::owner).thenComparing(ChangedMethod::name))
+            .toList());
+  }
+
+  /** Returns whether changed code reads a setting, or lies behind it. */
+  public boolean reads(String setting) {
+    return methods.stream().anyMatch(method -> method.read().contains(setting));
   }
 
   private static Set<MethodName> changedMethods(BuildClasses build, BuildClasses baseline) {
@@ -110,38 +86,5 @@ public record CodeChanges(List<String> methods, Set<String> read, Set<String> ne
       case IncrementInstruction increment -> "+" + increment.constant();
       default -> instruction.opcode().name();
     };
-  }
-
-  private static void index(
-      String owner,
-      MethodModel method,
-      SetMultimap<MethodName, MethodName> calls,
-      SetMultimap<MethodName, String> fields) {
-    MethodName caller = new MethodName(owner, name(method));
-    for (Instruction instruction : BuildClasses.instructions(method)) {
-      if (instruction instanceof InvokeInstruction call
-          && !call.owner().asInternalName().startsWith("java/")) {
-        calls.put(caller, new MethodName(call.owner().asInternalName(), call.name().stringValue()));
-      } else if (instruction instanceof FieldInstruction field
-          && field.opcode() == Opcode.GETFIELD
-          && BuildSettings.isConfiguration(field.owner().asInternalName())) {
-        fields.put(caller, field.name().stringValue());
-      }
-    }
-  }
-
-  /** Follows the getters, since {@code isEnableRocksDBStore} reads {@code storeType}. */
-  private static Set<String> reads(
-      MethodName method,
-      SetMultimap<MethodName, MethodName> calls,
-      SetMultimap<MethodName, String> fields,
-      Set<MethodName> visited) {
-    Set<String> names = new HashSet<>(fields.get(method));
-    for (MethodName called : calls.get(method)) {
-      if (called.ofConfiguration() && visited.add(called)) {
-        names.addAll(reads(called, calls, fields, visited));
-      }
-    }
-    return names;
   }
 }

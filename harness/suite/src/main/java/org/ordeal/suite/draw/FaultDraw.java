@@ -17,6 +17,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.FaultRequest;
@@ -51,18 +52,22 @@ final class FaultDraw {
   private static final List<Long> CLOCK_JUMPS_MILLIS =
       List.of(-3_000L, 1_000L, 5_000L, 30_000L, 3_600_000L, 90_000_000L);
 
+  /** An error leaves more half done than a pause. */
+  private static final List<String> IN_METHOD =
+      List.of("thread-error", "thread-error", "thread-error", "thread-pause");
+
   private static final int MAX_ATTEMPTS = 40;
 
   private final FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
   private final RunSpec run;
-  private final List<String> changedMethods;
+  private final Focus focus;
   private final SeededRandom random;
   private final List<Fault> faults;
 
   /** Takes a run that can be planned, and that has no faults. */
-  FaultDraw(RunSpec run, List<String> changedMethods, SeededRandom random) {
+  FaultDraw(RunSpec run, Focus focus, SeededRandom random) {
     this.run = run;
-    this.changedMethods = changedMethods;
+    this.focus = focus;
     this.random = random;
     List<Fault> deck = new ArrayList<>();
     Map<String, FaultTraits> declared = catalogue.traits();
@@ -91,9 +96,12 @@ final class FaultDraw {
   FaultScript script() {
     List<List<ScriptStep>> rounds = new ArrayList<>();
     for (int left = random.pick(List.of(1, 1, 1, 2, 2, 4)); left > 0; left--) {
-      List<ScriptStep> round = extended(List.of());
+      List<ScriptStep> round = extended(List.of(), rounds.isEmpty() ? aimedFaults() : List.of());
       for (int more = random.pick(List.of(0, 0, 0, 1, 1, 2)); more > 0; more--) {
-        round = isOfThread(round.getLast()) && random.nextBoolean() ? round : extended(round);
+        round =
+            isOfThread(round.getLast()) && random.nextBoolean()
+                ? round
+                : extended(round, List.of());
       }
       rounds.add(withQuietPeriod(round));
     }
@@ -122,11 +130,32 @@ final class FaultDraw {
     return catalogue.named(step.request().fault()) instanceof ThreadFault;
   }
 
-  private List<ScriptStep> extended(List<ScriptStep> round) {
+  /**
+   * Returns the faults of the focus: in equal shares, those in its method, those of its subsystem,
+   * and none.
+   */
+  private List<String> aimedFaults() {
+    return focus.method().isEmpty()
+        ? List.of()
+        : random.pick(List.of(IN_METHOD, focus.faults(), List.of()));
+  }
+
+  /** Adds a step to a round, if possible one of some preferred faults. */
+  private List<ScriptStep> extended(List<ScriptStep> round, List<String> preferred) {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       try {
         List<ScriptStep> longer = new ArrayList<>(round);
-        longer.addAll(round.isEmpty() && random.nextInt(4) == 0 ? compound() : step(round));
+        if (!preferred.isEmpty() && 2 * attempt < MAX_ATTEMPTS) {
+          String name = random.pick(preferred);
+          longer.addAll(
+              Labeled.find(CompoundFault.values(), name)
+                  .map(this::compound)
+                  .orElseGet(() -> step(round, catalogue.named(name))));
+        } else if (round.isEmpty() && random.nextInt(4) == 0) {
+          longer.addAll(compound(random.pick(List.of(CompoundFault.values()))));
+        } else {
+          longer.addAll(step(round, random.pick(faults)));
+        }
         if (longer.size() > round.size() && isFair(longer)) {
           return longer;
         }
@@ -137,15 +166,13 @@ final class FaultDraw {
     throw new ImpossibleException("No fault can be injected into: %s.".formatted(run.describe()));
   }
 
-  private List<ScriptStep> compound() {
-    CompoundFault fault = random.pick(List.of(CompoundFault.values()));
+  private List<ScriptStep> compound(CompoundFault fault) {
     boolean fits = fault.script().fits(run.cluster().groupSize(), run.cluster().topology());
     return fits ? catalogue.round(new FaultRequest(fault.label(), null), run) : List.of();
   }
 
   /** Returns the next step of a round; none if the draw does not fit the steps before it. */
-  private List<ScriptStep> step(List<ScriptStep> before) {
-    Fault fault = random.pick(faults);
+  private List<ScriptStep> step(List<ScriptStep> before, Fault fault) {
     List<FaultTarget> targets =
         fault.targets().stream()
             .filter(target -> !before.isEmpty() || !target.isRelative())
@@ -218,8 +245,8 @@ final class FaultDraw {
     for (Attribute attribute : fault.attributes()) {
       if (attribute.name().equals(ClockFault.OFFSET)) {
         drawn.put(attribute.name(), random.pick(CLOCK_JUMPS_MILLIS));
-      } else if (fault instanceof ThreadFault && !changedMethods.isEmpty() && varied) {
-        drawn.put(ThreadFault.WITHIN, random.pick(changedMethods));
+      } else if (fault instanceof ThreadFault && focus.method().isPresent()) {
+        drawn.put(ThreadFault.WITHIN, focus.method().get().shortName());
       } else if (varied && random.nextBoolean()) {
         value(attribute).ifPresent(value -> drawn.put(attribute.name(), value));
       }

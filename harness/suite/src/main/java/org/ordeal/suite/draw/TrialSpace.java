@@ -1,6 +1,7 @@
 package org.ordeal.suite.draw;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ public final class TrialSpace {
 
   private static final int MAX_ATTEMPTS = 100;
 
-  /** Settings that changed code reads, of which a trial has so many on average, or half of all. */
+  /** Settings that the focus reads, of which a trial has so many on average, or half of all. */
   private static final double CHANGED_SETTINGS = 6;
 
   private final String system;
@@ -97,7 +98,7 @@ public final class TrialSpace {
     return settings.stream()
         .filter(Setting::isSwitch)
         .map(Setting::name)
-        .filter(name -> changes.read().contains(name) && !set.contains(name))
+        .filter(name -> changes.reads(name) && !set.contains(name))
         .toList();
   }
 
@@ -109,9 +110,12 @@ public final class TrialSpace {
    */
   public RunSpec draw(long seed, int number) {
     SeededRandom trial = new SeededRandom(seed).split("trial " + number);
+    Focus focus = focus(trial.split("focus"));
     for (int attempt = 1; ; attempt++) {
       try {
-        return draw(trial.split("attempt " + attempt));
+        // The limits may leave no trial in which the method runs.
+        return draw(
+            2 * attempt > MAX_ATTEMPTS ? Focus.NONE : focus, trial.split("attempt " + attempt));
       } catch (OrdealException impossible) {
         if (attempt == MAX_ATTEMPTS) {
           throw impossible;
@@ -120,16 +124,24 @@ public final class TrialSpace {
     }
   }
 
+  /** One trial in four aims at nothing: a change can wake a bug in code that has not changed. */
+  private Focus focus(SeededRandom random) {
+    return changes.methods().isEmpty() || random.nextInt(4) == 0
+        ? Focus.NONE
+        : Focus.on(random.pick(changes.methods()));
+  }
+
   /** Each part has a stream of its own, so that a new setting of the build changes no fault. */
-  private RunSpec draw(SeededRandom random) {
+  private RunSpec draw(Focus focus, SeededRandom random) {
     RunSpec bare =
         RunSpec.of("durability")
             .withSystem(system)
             .withSeed(random.between(1, 1L << 30))
-            .withCluster(cluster(random.split("cluster")))
-            .withLoad(load(random.split("load")));
+            .withCluster(cluster(focus, random.split("cluster")))
+            .withLoad(load(focus, random.split("load")));
     RunPlan plan = Testbed.plan(bare);
-    Map<String, String> properties = new TreeMap<>(drawSettings(plan, random.split("settings")));
+    Map<String, String> properties =
+        new TreeMap<>(drawSettings(plan, focus, random.split("settings")));
     if (Collections.disjoint(properties.keySet(), bare.cluster().topology().hardened().keySet())
         && random.nextInt(4) > 0) {
       // Without these, a fail-over may lose messages, and so hide a bug that loses some.
@@ -138,7 +150,7 @@ public final class TrialSpace {
     properties.putAll(limits.properties);
     RunSpec calm = withProperties(bare, properties);
     var _ = Testbed.plan(calm);
-    FaultScript script = new FaultDraw(calm, changes.methods(), random.split("faults")).script();
+    FaultScript script = new FaultDraw(calm, focus, random.split("faults")).script();
     RunSpec run = calm.withFaults(FaultSpec.of(script, calm.faults().recovery(), Pace.EAGER));
     tinyFiles(Testbed.plan(run), random.split("files")).forEach(properties::putIfAbsent);
     RunSpec whole = withProperties(run, properties);
@@ -151,7 +163,7 @@ public final class TrialSpace {
   }
 
   /** Small clusters are the most frequent, since each node costs processor time. */
-  private Servers cluster(SeededRandom random) {
+  private Servers cluster(Focus focus, SeededRandom random) {
     List<Topology> usual =
         List.of(
             Topology.SINGLE,
@@ -163,7 +175,9 @@ public final class TrialSpace {
             Topology.CONTROLLER,
             Topology.SYNC_MASTER,
             Topology.ASYNC_MASTER);
-    Topology topology = random.pick(limits.topologies.isEmpty() ? usual : limits.topologies);
+    List<Topology> allowed = limits.topologies.isEmpty() ? usual : limits.topologies;
+    List<Topology> aimed = focus.topologies().stream().filter(allowed::contains).toList();
+    Topology topology = random.pick(aimed.isEmpty() ? allowed : aimed);
     Integer nodes = topology == Topology.CONTROLLER && random.nextBoolean() ? 2 : null;
     return Servers.of(topology, random.nextInt(3) == 0 ? Flush.ASYNC : Flush.SYNC)
         .withRuntime(Servers.SIMULATION)
@@ -173,14 +187,19 @@ public final class TrialSpace {
         .withProperties(limits.properties);
   }
 
-  private static LoadSpec load(SeededRandom random) {
-    boolean application = random.nextBoolean();
+  private static LoadSpec load(Focus focus, SeededRandom random) {
+    boolean application = random.nextBoolean() || !focus.features().isEmpty();
     List<Feature> all =
         Stream.of(Feature.values())
             .filter(feature -> feature != Feature.SENDS && feature != Feature.BACKLOG)
             .toList();
-    List<Feature> features = random.shuffled(all).subList(0, random.pick(List.of(1, 2, 2, 3, 6)));
-    String labels = String.join(",", features.stream().sorted().map(Feature::label).toList());
+    List<Feature> features =
+        new ArrayList<>(random.shuffled(all).subList(0, random.pick(List.of(1, 2, 2, 3, 6))));
+    if (!focus.features().isEmpty()) {
+      features.set(0, random.pick(focus.features()));
+    }
+    String labels =
+        String.join(",", features.stream().distinct().sorted().map(Feature::label).toList());
     Integer bytes =
         application || random.nextBoolean() ? null : random.pick(List.of(64, 1_000, 4_096, 15_000));
     Integer queues = random.nextBoolean() ? null : random.pick(List.of(1, 2, 8));
@@ -195,19 +214,19 @@ public final class TrialSpace {
         null);
   }
 
-  private Map<String, String> drawSettings(RunPlan plan, SeededRandom random) {
+  private Map<String, String> drawSettings(RunPlan plan, Focus focus, SeededRandom random) {
     double density = random.pick(List.of(0.0, 0.02, 0.05, 0.15));
-    boolean aimed = random.nextInt(4) > 0;
-    double ofRead = share(changes.read());
-    double ofNear = share(changes.near());
+
+    double ofRead = share(focus.read());
+    double ofNear = share(focus.near());
     Servers cluster = plan.request().cluster();
     Map<String, String> drawn = new TreeMap<>();
     for (Setting setting : settings) {
       SeededRandom own = random.split(setting.name());
       double chance = setting.isSwitch() ? density : density / 4;
-      if (aimed && changes.read().contains(setting.name())) {
+      if (focus.read().contains(setting.name())) {
         chance = Math.max(chance, setting.isSwitch() ? ofRead : ofRead / 2);
-      } else if (aimed && changes.near().contains(setting.name())) {
+      } else if (focus.near().contains(setting.name())) {
         chance = Math.max(chance, setting.isSwitch() ? ofNear : ofNear / 4);
       }
       String value = own.pick(setting.values());
@@ -221,6 +240,7 @@ public final class TrialSpace {
                   TIME)
               .isEmpty()) {
         drawn.put(setting.name(), value);
+        drawn.putAll(companions(setting.name()));
       }
     }
     return drawn;
@@ -230,6 +250,11 @@ public final class TrialSpace {
     long switches =
         settings.stream().filter(one -> one.isSwitch() && names.contains(one.name())).count();
     return Math.min(0.5, CHANGED_SETTINGS / Math.max(1, switches));
+  }
+
+  /** Returns the properties without which a setting does not work, or has no effect. */
+  public static Map<String, String> companions(String setting) {
+    return BuildSettings.companions(setting);
   }
 
   /** Returns the settings of the smallest store whose recovery is that of a large one. */

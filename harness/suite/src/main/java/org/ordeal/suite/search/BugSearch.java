@@ -27,6 +27,7 @@ import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.suite.Campaign;
 import org.ordeal.suite.Footprint;
@@ -58,6 +59,7 @@ public final class BugSearch implements AutoCloseable {
   }
 
   private final SearchRequest request;
+  private final SearchSubject subject;
   private final IntFunction<RunSpec> trials;
   private final Testbed testbed;
   private final SearchStore store;
@@ -72,15 +74,18 @@ public final class BugSearch implements AutoCloseable {
 
   BugSearch(
       SearchRequest request,
+      SearchSubject subject,
       IntFunction<RunSpec> trials,
       Testbed testbed,
       Path in,
       TryMaker maker) {
     this.request = request;
+    this.subject = subject;
     this.trials = trials;
     this.testbed = testbed;
     this.store = new SearchStore(in.resolve(request.id()), maker, request.harness());
     try {
+      Documents.save(store.directory().resolve(SearchSubject.FILE), subject);
       this.state = store.load();
     } catch (RuntimeException unreadable) {
       store.close();
@@ -102,7 +107,13 @@ public final class BugSearch implements AutoCloseable {
           Path run = scenario.execute(testbed, order).toRealPath();
           return scenario.read(id.in(run), new JudgedRuns(JudgedRun::of));
         };
-    return new BugSearch(request, number -> space.draw(request.seed(), number), testbed, in, maker);
+    return new BugSearch(
+        request,
+        SearchSubject.of(request, space),
+        number -> space.draw(request.seed(), number),
+        testbed,
+        in,
+        maker);
   }
 
   public Path directory() {
@@ -116,6 +127,10 @@ public final class BugSearch implements AutoCloseable {
       all = all.seen(symptoms);
     }
     return all;
+  }
+
+  public SearchResults results() {
+    return SearchResults.of(subject, state(), directory());
   }
 
   /**

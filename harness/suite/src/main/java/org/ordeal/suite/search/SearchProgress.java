@@ -1,6 +1,7 @@
 package org.ordeal.suite.search;
 
 import com.google.common.collect.Sets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -98,6 +99,35 @@ public record SearchProgress(
                   .orElse(new SymptomRow(one.getKey(), 1, one.getValue(), false)));
     }
     return state;
+  }
+
+  /** Returns the same rows, with the directories of their witnesses resolved against another. */
+  SearchProgress locatedIn(Path directory) {
+    return new SearchProgress(
+        next,
+        ahead,
+        effort,
+        settings,
+        rows.stream()
+            .map(
+                row ->
+                    new SymptomRow(
+                        row.key(), row.trials(), row.witness().in(directory), row.shrunk()))
+            .toList());
+  }
+
+  /** Returns the sum of two searches, which cannot be continued. A shrunk witness is preferred. */
+  SearchProgress merged(SearchProgress other) {
+    SearchProgress sum =
+        new SearchProgress(
+            0, Set.of(), effort.plus(other.effort), Sets.union(settings, other.settings), rows);
+    for (SymptomRow added : other.rows) {
+      Optional<SymptomRow> own = row(added.key());
+      SymptomRow best = own.filter(one -> one.shrunk() || !added.shrunk()).orElse(added);
+      int trials = added.trials() + own.map(SymptomRow::trials).orElse(0);
+      sum = sum.with(new SymptomRow(best.key(), trials, best.witness(), best.shrunk()));
+    }
+    return sum;
   }
 
   /** Adds a row, or replaces the row with its key. */

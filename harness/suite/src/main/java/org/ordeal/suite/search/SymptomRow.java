@@ -1,5 +1,6 @@
 package org.ordeal.suite.search;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,11 @@ public record SymptomRow(SymptomKey key, int trials, SymptomWitness witness, boo
    * @param directory of the run, relative to that of the search
    * @param example the sentence of its verdict
    */
-  public record SymptomWitness(int trial, RunSpec spec, String directory, String example) {}
+  public record SymptomWitness(int trial, RunSpec spec, String directory, String example) {
+    SymptomWitness in(Path search) {
+      return new SymptomWitness(trial, spec, search.resolve(directory).toString(), example);
+    }
+  }
 
   /** Returns the verdict of a search that has only this row. */
   public Verdict verdict() {

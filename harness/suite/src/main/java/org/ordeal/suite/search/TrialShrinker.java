@@ -1,5 +1,6 @@
 package org.ordeal.suite.search;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -189,8 +190,9 @@ final class TrialShrinker {
   }
 
   /**
-   * The settings of tiny files are one part. Without the others, recovery would look back over
-   * seconds of such a log instead of hours, and the trial would fail for that reason.
+   * A setting and its companions are one part, and so are the settings of tiny files. Without the
+   * others, recovery would look back over seconds of such a log instead of hours, and the trial
+   * would fail for that reason.
    */
   private static List<Set<String>> settings(RunSpec run) {
     Set<String> names = new TreeSet<>(run.cluster().properties().keySet());
@@ -198,7 +200,13 @@ final class TrialShrinker {
         new TreeSet<>(TrialSpace.smallestStore(Systems.traits(run.system())).keySet());
     ofFiles.retainAll(names);
     names.removeAll(ofFiles);
-    return Stream.concat(names.stream().map(Set::of), Stream.of(ofFiles))
+    List<Set<String>> parts = new ArrayList<>();
+    for (String name : List.copyOf(names)) {
+      names.removeAll(TrialSpace.companions(name).keySet());
+    }
+    names.forEach(
+        name -> parts.add(Sets.union(Set.of(name), TrialSpace.companions(name).keySet())));
+    return Stream.concat(parts.stream(), Stream.of(ofFiles))
         .filter(part -> !part.isEmpty())
         .toList();
   }

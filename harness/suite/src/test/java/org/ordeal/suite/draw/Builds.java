@@ -26,6 +26,7 @@ final class Builds {
         public boolean isNewSwitch() { return newSwitch; }
         public boolean isOnByDefault() { return onByDefault; }
         public boolean isNearSwitch() { return nearSwitch; }
+        boolean guardSwitch; public boolean isGuardSwitch() { return guardSwitch; }
         public String getStoreType() { return storeType; }
         public boolean isInRocksDb() { return getStoreType().endsWith("DB"); }
       }
@@ -39,6 +40,9 @@ final class Builds {
         int recover() { return config.isNewSwitch() && config.isInRocksDb() ? EXPRESSION : 0; }
         int load() { return config.isNearSwitch() ? recover() : 0; }
         Object flush() { return (Runnable) () -> System.out.println(config.isOnByDefault()); }
+      }
+      class Store {
+        Object open(CommitLog log) { return log.config.isGuardSwitch() ? log.flush() : null; }
       }
       """;
 

@@ -8,16 +8,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.model.store.Documents;
+import org.ordeal.runner.plan.CompoundFault;
+import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 
 class TrialSpaceTest {
@@ -36,6 +43,17 @@ class TrialSpaceTest {
 
   private static TrialSpace space(CodeChanges changes) {
     return new TrialSpace(APACHE, SETTINGS, changes, SpaceLimits.NONE);
+  }
+
+  private static CodeChanges changed(String owner, String... read) {
+    return new CodeChanges(
+        List.of(new ChangedMethod("org/apache/rocketmq/" + owner, "run", Set.of(read), Set.of())));
+  }
+
+  private static Stream<String> faults(RunSpec run) {
+    return Objects.requireNonNull(run.faults().script()).rounds().stream()
+        .flatMap(List::stream)
+        .map(ScriptStep::fault);
   }
 
   private static long setting(List<RunSpec> trials, String name) {
@@ -64,10 +82,13 @@ class TrialSpaceTest {
     CodeChanges changes = CodeChanges.between(fork, baseline);
 
     assertThat(changes.methods())
-        .contains("CommitLog.recover")
-        .noneMatch(one -> one.contains("flush"));
-    assertThat(changes.read()).containsExactlyInAnyOrder("newSwitch", "storeType");
-    assertThat(changes.near()).containsExactly("nearSwitch");
+        .contains(
+            new ChangedMethod(
+                "org/apache/rocketmq/store/CommitLog",
+                "recover",
+                Set.of("newSwitch", "storeType", "guardSwitch"),
+                Set.of("nearSwitch")))
+        .noneMatch(one -> one.name().contains("flush"));
     assertThat(CodeChanges.between(baseline, baseline)).isEqualTo(CodeChanges.NONE);
     assertThat(
             new TrialSpace(APACHE, BuildSettings.of(fork), changes, SpaceLimits.NONE)
@@ -87,7 +108,7 @@ class TrialSpaceTest {
 
   @Test
   void shouldReachEveryPartOfTheSpaceAndChangedSwitchesMoreOften() {
-    var changes = new CodeChanges(List.of(), Set.of("enableAcceleratedRecovery"), Set.of());
+    var changes = changed("store/Other", "enableAcceleratedRecovery");
     List<RunSpec> trials = draw(space(changes), 60);
     List<List<ScriptStep>> rounds =
         trials.stream()
@@ -109,6 +130,58 @@ class TrialSpaceTest {
     assertThat(setting(trials, "enableSlaveActingMaster")).isZero();
     assertThat(setting(trials, "enableAcceleratedRecovery"))
         .isGreaterThan(2 * setting(trials, "writeWithoutMmap"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"broker/schedule/Service, delay-levels", "broker/transaction/Service, transactions"})
+  void shouldAimFeaturesAndFaultsAtChangedCode(String owner, String feature) {
+    List<RunSpec> trials = draw(space(changed(owner)), 30);
+
+    assertThat(trials)
+        .filteredOn(run -> String.valueOf(run.load().shape().features()).contains(feature))
+        .hasSizeBetween(18, 29);
+    assertThat(trials)
+        .filteredOn(run -> faults(run).anyMatch(fault -> fault.endsWith("@in=Service.run")))
+        .hasSizeGreaterThan(3);
+  }
+
+  @Test
+  void shouldAimAtATopologyOnlyWithinTheLimitsOfTheUser() {
+    CodeChanges changes = changed("store/ha/autoswitch/Client");
+    var single = new SpaceLimits(List.of(Topology.SINGLE), Map.of());
+
+    assertThat(draw(space(changes), 12))
+        .filteredOn(run -> run.cluster().topology() == Topology.CONTROLLER)
+        .hasSizeGreaterThan(7);
+    assertThat(draw(new TrialSpace(APACHE, SETTINGS, changes, single), 5))
+        .allMatch(run -> run.cluster().topology() == Topology.SINGLE);
+  }
+
+  @Test
+  void shouldNameOnlyFaultsThatExistInTheTableOfSubsystems() {
+    List<String> words = Focus.SUBSYSTEMS.stream().flatMap(one -> one.words().stream()).toList();
+
+    assertThat(new Focus(Optional.empty(), words).faults())
+        .allMatch(
+            name ->
+                Labeled.find(CompoundFault.values(), name).isPresent()
+                    || FaultCatalogue.ofClassPath().traits().containsKey(name));
+  }
+
+  @Test
+  void shouldSetASwitchWithItsCompanions() {
+    String name = "popConsumerKVServiceEnable";
+    var space =
+        new TrialSpace(
+            APACHE,
+            List.of(new Setting(name, true, List.of("true"))),
+            changed("broker/pop/Service", name),
+            SpaceLimits.NONE);
+    List<RunSpec> trials = draw(space, 12);
+
+    assertThat(setting(trials, name))
+        .isPositive()
+        .isEqualTo(setting(trials, "popConsumerKVServiceInit"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.ordeal.suite.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +128,12 @@ class BugSearchTest {
   private BugSearch open() {
     var request = new SearchRequest(FORK, baseline, 1, SpaceLimits.NONE, shard, "harness");
     Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(3, 8_192);
-    return new BugSearch(request, BugSearchTest::trial, testbed, store, this::make);
+    var subject =
+        new SearchSubject(
+            FORK.digest(),
+            baseline == null ? null : OLD.digest(),
+            List.of("useABSLock", "neverSet"));
+    return new BugSearch(request, subject, BugSearchTest::trial, testbed, store, this::make);
   }
 
   private SearchProgress search(int trials, boolean shrinks) throws InterruptedException {
@@ -141,6 +147,42 @@ class BugSearchTest {
     try (Stream<Path> all = Files.walk(store)) {
       return all.filter(path -> path.endsWith("run")).toList();
     }
+  }
+
+  @Test
+  void shouldMergeTheRowsOfShardsAndCountEachOnce() throws Exception {
+    shard = new Shard(1, 2);
+    var _ = search(12, false);
+    shard = new Shard(2, 2);
+    var _ = search(12, true);
+
+    SearchResults merged = SearchResults.merged(List.of(store, store));
+
+    assertThat(merged.state().verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(merged.state().effort().trials()).isEqualTo(12);
+    assertThat(merged.unsetSwitches()).containsExactly("neverSet");
+    SymptomRow row = Iterables.getOnlyElement(merged.state().rows());
+    assertThat(row.trials()).isEqualTo(4);
+    assertThat(row.shrunk()).isTrue();
+    assertThat(Path.of(row.witness().directory())).isAbsolute().isDirectory();
+  }
+
+  @Test
+  void shouldMergeNeitherAnEmptyStoreNorOtherBuilds() throws Exception {
+    assertThatThrownBy(() -> SearchResults.merged(List.of(store)))
+        .hasMessageContaining("no results");
+    var _ = search(1, false);
+    SearchSubject alone = SearchResults.merged(List.of(store)).subject();
+    baseline = OLD;
+    var _ = search(2, false);
+
+    assertThatThrownBy(() -> SearchResults.merged(List.of(store)))
+        .hasMessageContaining("different builds or baselines");
+    assertThat(
+            SearchResults.mergedFor(alone, List.of(store, store.resolve("lost"))).state().verdict())
+        .isEqualTo(Verdict.PASS);
+    assertThat(SearchResults.mergedFor(alone, List.of()).state().verdict())
+        .isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
@@ -269,7 +311,13 @@ class BugSearchTest {
         };
     Testbed testbed = new Testbed(_ -> {}, interruption);
     try (BugSearch search =
-        new BugSearch(request, BugSearchTest::trial, testbed, store, interrupted)) {
+        new BugSearch(
+            request,
+            new SearchSubject("", null, List.of()),
+            BugSearchTest::trial,
+            testbed,
+            store,
+            interrupted)) {
       assertThatThrownBy(() -> search.run(new SearchBudget(Instant.MAX, 3, false), (_, _) -> {}))
           .isInstanceOf(InterruptedException.class);
       assertThat(search.state().verdict()).isEqualTo(Verdict.UNKNOWN);

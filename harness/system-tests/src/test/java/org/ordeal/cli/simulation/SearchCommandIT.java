@@ -40,7 +40,9 @@ class SearchCommandIT {
     assertThat(again.output()).contains("Continuing after 1 trials", "Trials: 1.");
     assertThat(FileTree.files(store))
         .extracting(file -> file.getFileName().toString())
-        .containsExactlyInAnyOrder("search.json", "ledger.jsonl", "lock");
+        .containsExactlyInAnyOrder("search.json", "subject.json", "ledger.jsonl", "lock");
+    assertThat(CommandRun.of("search", "--merge=" + store).output())
+        .contains("Trials: 1.", "No trial has shown a symptom.");
   }
 
   @Test

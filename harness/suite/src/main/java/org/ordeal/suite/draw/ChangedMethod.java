@@ -1,0 +1,23 @@
+package org.ordeal.suite.draw;
+
+import java.util.Set;
+
+/**
+ * A method in which a build differs from its baseline. Overloads count as one. Immutable.
+ *
+ * @param owner the internal name of its class, such as {@code org/apache/rocketmq/store/CommitLog}
+ * @param read the settings that it reads, and the switches behind which its class is used
+ * @param near the settings that only its direct callers and callees read
+ */
+public record ChangedMethod(String owner, String name, Set<String> read, Set<String> near) {
+
+  public ChangedMethod {
+    read = Set.copyOf(read);
+    near = Set.copyOf(near);
+  }
+
+  /** Returns its name as a fault of a thread takes it, such as {@code CommitLog.recover}. */
+  public String shortName() {
+    return owner.replaceFirst(".*/", "") + "." + name;
+  }
+}
