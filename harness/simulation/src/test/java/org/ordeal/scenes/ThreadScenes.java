@@ -1,5 +1,6 @@
 package org.ordeal.scenes;
 
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.ordeal.simulation.kernel.ProcessClock;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.Tripwire;
@@ -98,6 +100,23 @@ public final class ThreadScenes {
         });
     Thread.sleep(1_000);
     return NAMES + " " + seen;
+  }
+
+  public static Object forgetAKilledHeap() throws InterruptedException {
+    List<WeakReference<Object>> heap = new ArrayList<>();
+    SimulatedProcess other =
+        Stage.start(
+            () -> {
+              Object blocker = new Object();
+              heap.add(new WeakReference<>(blocker));
+              while (true) {
+                LockSupport.parkNanos(blocker, TimeUnit.DAYS.toNanos(1));
+              }
+            });
+    Thread.sleep(1_000);
+    other.kill();
+    System.gc();
+    return heap.getFirst().refersTo(null);
   }
 
   public static Object keepHandlersApart() throws InterruptedException {

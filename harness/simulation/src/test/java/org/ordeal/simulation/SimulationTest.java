@@ -57,7 +57,8 @@ class SimulationTest {
       loseAnUpdate     | true
       keepStaticsApart | [first] [[second], nobody]
       keepHandlersApart | [other: null, java.lang.IllegalStateException]
-          kill             | 137 []
+      forgetAKilledHeap | true
+      kill             | 137 []
       terminate        | 143 [hook]
       pause            | 2 3
       failAThread      | false 1 true

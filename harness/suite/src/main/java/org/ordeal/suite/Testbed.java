@@ -13,6 +13,7 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.simulation.worker.WorkerPool;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.Note;
@@ -73,10 +74,10 @@ public class Testbed {
 
   /**
    * Runs one cluster at a time for each 3 processors and 4 GiB of free memory, at most four; and
-   * one simulated run for each processor and GiB.
+   * one simulated run for each processor and 2 GiB.
    */
   public Testbed sideBySide(int processors, long freeMebibytes) {
-    this.processors = Math.clamp(freeMebibytes / 1024, 1, processors);
+    this.processors = Math.clamp(freeMebibytes / WorkerPool.MEBIBYTES, 1, processors);
     clusters = Math.clamp(Math.min(processors / 3, freeMebibytes / 4096), 1, 4);
     // The counters of several runs cannot share one line.
     return clusters == 1 ? this : showing(Progress.onlyVerdicts(output));

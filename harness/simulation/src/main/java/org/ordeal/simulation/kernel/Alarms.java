@@ -78,6 +78,11 @@ final class Alarms {
     return alarm;
   }
 
+  void clear() {
+    heap = new Alarm[1];
+    size = 0;
+  }
+
   /** Returns when the next action is due; {@link Long#MAX_VALUE} if there is none. */
   long nextNanos() {
     return size == 0 ? Long.MAX_VALUE : heap[0].nanos;

@@ -39,6 +39,12 @@ public final class JdkThreads {
   @Reaches("java/lang/Thread.clearReferences")
   static native void clearReferences(Thread thread);
 
+  @Reaches("java/lang/Thread.parkBlocker")
+  static native void setParkBlocker(Thread thread, @Nullable Object blocker);
+
+  @Reaches("java/lang/VirtualThread.timeoutTask")
+  static native void setTimeout(Object virtual, @Nullable Object timeout);
+
   @Reaches("java/lang/Thread.inheritableThreadLocals")
   static native @Nullable Object inheritedLocals(Thread thread);
 

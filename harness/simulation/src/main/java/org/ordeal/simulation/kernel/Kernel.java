@@ -99,6 +99,10 @@ public final class Kernel {
     } finally {
       running = null;
       ProcessStatics.useNobodys();
+      // The JVM keeps each killed thread that waits on a monitor, and so this kernel.
+      alarms.clear();
+      ready.clear();
+      monitors.clear();
     }
     return new KernelReport(finished, List.copyOf(doubts), steps, nanos, fingerprint);
   }

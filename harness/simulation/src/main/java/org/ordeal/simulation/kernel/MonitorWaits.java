@@ -34,6 +34,11 @@ final class MonitorWaits {
     }
   }
 
+  void clear() {
+    waiting.clear();
+    blocked.clear();
+  }
+
   private static boolean isInWait(SimulatedThread thread) {
     int state = JdkThreads.state(thread.virtual);
     return state == JdkThreads.WAIT || state == JdkThreads.TIMED_WAIT;

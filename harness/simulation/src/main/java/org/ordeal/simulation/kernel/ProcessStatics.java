@@ -13,7 +13,7 @@ public final class ProcessStatics {
   /** Isolated classes with static state that one JVM can load. */
   private static final int MAX_CLASSES = 1 << 14;
 
-  private static final ProcessStatics NOBODYS = new ProcessStatics();
+  static final ProcessStatics NOBODYS = new ProcessStatics();
 
   private static ProcessStatics present = NOBODYS;
   private static Object[] @Nullable [] presentFields = NOBODYS.fields;

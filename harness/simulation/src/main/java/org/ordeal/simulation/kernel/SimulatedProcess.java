@@ -206,7 +206,9 @@ public final class SimulatedProcess {
     threads.clear();
     services.clear();
     shutdownHooks.clear();
-    statics = new ProcessStatics();
+    statics = ProcessStatics.NOBODYS;
+    uncaughtHandler = null;
+    tripwire = null;
     held = null;
     kernel.ended(this);
     if (caller.process.equals(this)) {

@@ -111,6 +111,8 @@ public final class SimulatedThread implements Executor {
     resumption = null;
     JdkThreads.setStack(JdkThreads.continuation(virtual), null);
     JdkThreads.clearReferences(virtual);
+    JdkThreads.setParkBlocker(virtual, null);
+    JdkThreads.setTimeout(virtual, null);
   }
 
   /** Gives up the processor for some time. Neither an interrupt nor an unpark ends that. */

@@ -36,7 +36,7 @@ final class SimulationWorker {
   private static final int MAX_BUILDS = 3;
 
   /** Memory at which a worker is replaced: a killed RocksDB leaves native memory behind. */
-  private static final long MAX_RESIDENT_KIB = 5L << 19;
+  private static final long MAX_RESIDENT_KIB = WorkerPool.MEBIBYTES << 10;
 
   private static final List<String> FLAGS =
       List.of(
@@ -101,7 +101,8 @@ final class SimulationWorker {
         .keySet()
         .removeIf(name -> !name.matches("PATH|LANG|LC_ALL|ORDEAL_\\w+_JAVA_OPTIONS"));
     // Each start of a broker clears 38 MB for its timer wheel, which is slow in small pages.
-    builder.environment().put("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
+    // Each thread of RocksDB would keep what it has freed in an arena of its own.
+    builder.environment().put("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1:glibc.malloc.arena_max=2");
     process = builder.redirectError(errors().toFile()).start();
     orders = new ObjectOutputStream(process.getOutputStream());
     events = process.inputReader(StandardCharsets.UTF_8);

@@ -18,6 +18,9 @@ import org.ordeal.simulation.patch.JdkPatch;
  */
 public final class WorkerPool implements AutoCloseable {
 
+  /** The memory that one worker may keep between two trials. */
+  public static final long MEBIBYTES = 2_048;
+
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
   private static final WorkerPool SHARED = new WorkerPool(optionsOfUser());
 
