@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.ordeal.checks.Gap;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
@@ -83,7 +84,13 @@ record FailOvers(
     long healing = timeline.healingNanos(proof.number()).orElse(fault.lastNanos());
     long from =
         overlapping(fault).map(this::record).mapToLong(timeline::injectedNanos).min().orElse(0);
-    return healing - fault.startNanos() >= (late ? 2 : 1) * due
+    // Some faults end a process only when they are healed, or only if it gives up.
+    boolean out =
+        fault.traits().has(Trait.SILENCES)
+            || fault.nodes().stream()
+                .noneMatch(node -> timeline.roles().hit(node, healing).role() == NodeRole.LEADER);
+    return out
+        && healing - fault.startNanos() >= (late ? 2 : 1) * due
         && timeline.roles().takeOvers().stream()
             .noneMatch(change -> from <= change.nanos() && change.nanos() <= healing)
         && !starvation.explainsElection(fault.nodes(), from, healing);

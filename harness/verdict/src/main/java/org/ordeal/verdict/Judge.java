@@ -58,6 +58,12 @@ public record Judge(
     @Nullable RunDirectory run,
     @Nullable RunIntegrity integrity) {
 
+  /**
+   * The factor on the default time of a search in a simulated run, whose verdict no busy machine
+   * may change.
+   */
+  private static final int PATIENCE = 20;
+
   /** Creates a judge that takes its inputs as they are. */
   public Judge(
       RunInfo info,
@@ -179,7 +185,11 @@ public record Judge(
   }
 
   /** Reads the history once, and runs the checks that the run names or has files for. */
-  private AssessedRun read(CheckBudget budget, boolean refuses) throws IOException {
+  private AssessedRun read(CheckBudget given, boolean refuses) throws IOException {
+    CheckBudget budget =
+        info.spec().cluster().simulated() && given.time().equals(CheckBudget.DEFAULT_TIME)
+            ? new CheckBudget(given.time().multipliedBy(PATIENCE), given.bytes())
+            : given;
     // A program's operations must not stand in for those that Ordeal's own load lacks.
     History own = History.of(source).only(op -> !WireHistory.has(op.invocation()));
     ExposureCheck exposure = ExposureCheck.of(info, evidence, own, run);

@@ -116,6 +116,23 @@ class StoredRunsTest {
     assertThat(missesFailOver()).isEqualTo(missed);
   }
 
+  /** As under disk-error or thread-error, which may end a process, and need not. */
+  @Test
+  void shouldMissNoFailOverFromALeaderThatStayedUp() throws IOException {
+    Path run = CASES.resolve("no-fail-over-is-no-failure/runs/stuck-1");
+    for (String name : List.of("run.json", "evidence.json")) {
+      Files.copy(run.resolve(name), scratch.resolve(name));
+    }
+    try (var in = new GZIPInputStream(Files.newInputStream(run.resolve("history.jsonl.gz")))) {
+      String history =
+          new String(in.readAllBytes(), UTF_8)
+              .replaceAll("(n0\",\"role\":\")(down|no-answer)", "$1leader");
+      Files.writeString(scratch.resolve("history.jsonl"), history);
+    }
+
+    assertThat(missesFailOver()).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({"8, false", "12, true"})
   void shouldMissAFailOverThatOnlyFollowedTheHealingOfALongFault(long seconds, boolean missed)
