@@ -220,7 +220,8 @@ public final class SearchCommand extends Subcommand {
         shards -> {
           List<Path> folders = shards.stream().map(ShardResult::folder).toList();
           SearchResults results =
-              SearchResults.mergedFor(SearchSubject.of(request, space), folders);
+              SearchResults.mergedFor(
+                  SearchSubject.of(request.of(new Shard(1, shards.size())), space), folders);
           // The results of a pod that has failed may be those of an earlier call.
           ExitCode pods = ShardOptions.worst(shards.stream().map(ShardResult::exitCode));
           return ShardOptions.worst(
@@ -253,9 +254,10 @@ public final class SearchCommand extends Subcommand {
   private ExitCode print(
       SearchResults found, boolean unfinished, @Nullable Path directory, Console console) {
     SearchProgress state = found.state();
+    boolean partial = unfinished || !found.missingShards().isEmpty();
     SearchText.report(found).forEach(console::summary);
     Verdict verdict =
-        unfinished && state.verdict() == Verdict.PASS ? Verdict.UNKNOWN : state.verdict();
+        partial && state.verdict() == Verdict.PASS ? Verdict.UNKNOWN : state.verdict();
     console.verdict(
         verdict,
         verdict == state.verdict() ? SearchText.headline(state) : "The search did not finish.");

@@ -1,5 +1,6 @@
 package org.ordeal.cli.run;
 
+import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ final class SearchText {
     double minutes = Math.max(1, effort.trialMillis()) / 60_000.0;
     return String.format(
         Locale.ROOT,
-        "Trials: %d. Faults: %d. Symptoms: %d. One job makes %.1f trials and %.1f faults a minute.",
+        "Simulated trials: %d. Faults: %d. Symptoms: %d. One job makes %.1f trials and %.1f faults a minute.",
         effort.trials(),
         effort.faults(),
         state.rows().size(),
@@ -116,6 +117,11 @@ final class SearchText {
           "Changed code reads these switches, and no trial has set them: %s."
               .formatted(String.join(", ", unset)));
     }
+    if (!results.missingShards().isEmpty()) {
+      lines.add(
+          "These shards have no results: %s."
+              .formatted(Joiner.on(", ").join(results.missingShards())));
+    }
     lines.add(effort(state));
     return lines;
   }
@@ -125,7 +131,7 @@ final class SearchText {
       case FAIL -> "The search has found a failure.";
       case PASS ->
           state.rows().isEmpty()
-              ? "No trial has shown a symptom."
+              ? "No simulated trial has shown a symptom."
               : "The baseline has every symptom too.";
       case UNKNOWN ->
           state.rows().stream().allMatch(row -> row.verdict() == Verdict.PASS)

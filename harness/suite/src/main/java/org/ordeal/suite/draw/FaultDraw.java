@@ -95,9 +95,13 @@ final class FaultDraw {
    */
   FaultScript script() {
     List<List<ScriptStep>> rounds = new ArrayList<>();
-    for (int left = random.pick(List.of(1, 1, 1, 2, 2, 4)); left > 0; left--) {
-      List<ScriptStep> round = extended(List.of(), rounds.isEmpty() ? aimedFaults() : List.of());
-      for (int more = random.pick(List.of(0, 0, 0, 1, 1, 2)); more > 0; more--) {
+    List<String> aimed = aimedFaults();
+    // Each error hits one of many places in a method, and a round costs less than a new cluster.
+    boolean inMethod = aimed.equals(IN_METHOD);
+    for (int left = inMethod ? 4 : random.pick(List.of(1, 1, 1, 2, 2, 4)); left > 0; left--) {
+      List<ScriptStep> round =
+          extended(List.of(), rounds.isEmpty() || inMethod ? aimed : List.of());
+      for (int more = random.pick(List.of(0, 0, 0, 1, 1, 2)); more > 0 && !inMethod; more--) {
         round =
             isOfThread(round.getLast()) && random.nextBoolean()
                 ? round
@@ -191,7 +195,12 @@ final class FaultDraw {
     boolean deposes =
         target.aimsAtLeader()
             && !fault.momentary()
-            && !(fault instanceof ThreadFault)
+            && !traits(request)
+                .has(
+                    Trait.FAILS_THREAD,
+                    Trait.FAILS_SYNCS,
+                    Trait.FAILS_READS,
+                    Trait.REBOOTS_WHEN_HEALED)
             && traits(request).has(Trait.ENDS_PROCESS, Trait.SILENCES);
     return List.of(
         new ScriptStep(

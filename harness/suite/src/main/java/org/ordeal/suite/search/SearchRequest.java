@@ -22,16 +22,29 @@ public record SearchRequest(
     Shard shard,
     String harness) {
 
+  public SearchRequest of(Shard other) {
+    return new SearchRequest(build, baseline, seed, limits, other, harness);
+  }
+
   /** Returns the name of its directory. */
   public String id() {
+    return shard.of() == 1
+        ? commonId()
+        : "%s-%d-of-%d".formatted(commonId(), shard.number(), shard.of());
+  }
+
+  /**
+   * Returns a name that the shards of one command share, wherever each machine keeps the builds.
+   */
+  String commonId() {
     List<Object> parts =
         List.of(
-            build,
-            baseline == null ? "" : baseline,
+            build.digest(),
+            baseline == null ? "" : baseline.digest(),
             seed,
             limits.topologies(),
             new TreeMap<>(limits.properties()),
-            shard,
+            shard.of(),
             harness);
     return Documents.digest(parts.toString()).substring(0, 12);
   }

@@ -5,55 +5,58 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.suite.ledger.ResultScan;
 
 /**
- * What one search has found, or several of one build together. Immutable.
+ * What one search has found, or all its shards together. Immutable.
  *
  * @param state its witnesses have absolute directories
+ * @param missingShards the numbers of those that a merge did not find
  */
-public record SearchResults(SearchSubject subject, SearchProgress state) {
+public record SearchResults(
+    SearchSubject subject, SearchProgress state, List<Integer> missingShards) {
   /** From a store to the file of a pod's search: {@code search/shards/1-of-2/search/ID/FILE}. */
   private static final int MAX_DEPTH = 6;
 
   public static SearchResults of(SearchSubject subject, SearchProgress state, Path directory) {
-    return new SearchResults(subject, state.locatedIn(directory.toAbsolutePath()));
+    return new SearchResults(subject, state.locatedIn(directory.toAbsolutePath()), List.of());
   }
 
   /**
-   * Merges all searches in some stores.
+   * Merges the shards of one search.
    *
-   * @throws UsageException if a store has none, or two are of different builds
+   * @throws UsageException if a store has none, or two are of different searches
    */
   public static SearchResults merged(List<Path> stores) {
-    Set<Path> directories = new TreeSet<>();
+    List<Path> directories = new ArrayList<>();
     for (Path store : stores) {
-      List<Path> own = searchesIn(store);
-      if (own.isEmpty()) {
+      if (!directories.addAll(searchesIn(store))) {
         throw new UsageException("%s has no results of a search.".formatted(store));
       }
-      directories.addAll(own);
     }
-    Path first = directories.iterator().next();
-    SearchSubject subject = subjectIn(first);
+    SearchSubject subject = subjectIn(directories.getFirst());
     for (Path other : directories) {
-      if (!subjectIn(other).hasBuildsOf(subject)) {
+      if (!subjectIn(other).search().equals(subject.search())) {
         throw new UsageException(
-            "%s and %s cannot be merged: they are of different builds or baselines. Name only the directories of one."
-                .formatted(first, other));
+            "%s and %s cannot be merged: they differ in a build, an option, or the release of Ordeal."
+                .formatted(directories.getFirst(), other));
       }
     }
-    return sum(subject, directories.stream());
+    return sum(subject, directories);
   }
 
   /**
-   * Merges the searches of one subject in folders, which may have none, or those of earlier builds.
+   * Merges the shards of one search in folders, which may have none, or those of other searches.
    */
   public static SearchResults mergedFor(SearchSubject subject, List<Path> folders) {
     return sum(
@@ -61,18 +64,26 @@ public record SearchResults(SearchSubject subject, SearchProgress state) {
         folders.stream()
             .filter(Files::exists)
             .flatMap(folder -> searchesIn(folder).stream())
-            .filter(one -> subjectIn(one).hasBuildsOf(subject)));
+            .filter(one -> subjectIn(one).search().equals(subject.search()))
+            .toList());
   }
 
-  private static SearchResults sum(SearchSubject subject, Stream<Path> directories) {
+  /** Of two copies of a shard, the one that got further counts. */
+  private static SearchResults sum(SearchSubject subject, List<Path> directories) {
+    Map<Integer, SearchProgress> shards = new TreeMap<>();
+    for (Path one : directories) {
+      shards.merge(
+          subjectIn(one).shard().number(),
+          Documents.read(one.resolve(ResultScan.SEARCH), SearchProgress.class).locatedIn(one),
+          BinaryOperator.maxBy(Comparator.comparingInt(state -> state.effort().trials())));
+    }
     return new SearchResults(
         subject,
-        directories
-            .map(
-                one ->
-                    Documents.read(one.resolve(ResultScan.SEARCH), SearchProgress.class)
-                        .locatedIn(one))
-            .reduce(SearchProgress.NEW, SearchProgress::merged));
+        shards.values().stream().reduce(SearchProgress.NEW, SearchProgress::merged),
+        IntStream.rangeClosed(1, subject.shard().of())
+            .boxed()
+            .filter(number -> !shards.containsKey(number))
+            .toList());
   }
 
   private static SearchSubject subjectIn(Path directory) {

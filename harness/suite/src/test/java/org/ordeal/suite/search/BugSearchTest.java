@@ -128,11 +128,7 @@ class BugSearchTest {
   private BugSearch open() {
     var request = new SearchRequest(FORK, baseline, 1, SpaceLimits.NONE, shard, "harness");
     Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(3, 8_192);
-    var subject =
-        new SearchSubject(
-            FORK.digest(),
-            baseline == null ? null : OLD.digest(),
-            List.of("useABSLock", "neverSet"));
+    var subject = new SearchSubject(request.commonId(), shard, List.of("useABSLock", "neverSet"));
     return new BugSearch(request, subject, BugSearchTest::trial, testbed, store, this::make);
   }
 
@@ -153,6 +149,7 @@ class BugSearchTest {
   void shouldMergeTheRowsOfShardsAndCountEachOnce() throws Exception {
     shard = new Shard(1, 2);
     var _ = search(12, false);
+    assertThat(SearchResults.merged(List.of(store)).missingShards()).containsExactly(2);
     shard = new Shard(2, 2);
     var _ = search(12, true);
 
@@ -177,7 +174,7 @@ class BugSearchTest {
     var _ = search(2, false);
 
     assertThatThrownBy(() -> SearchResults.merged(List.of(store)))
-        .hasMessageContaining("different builds or baselines");
+        .hasMessageContaining("differ in a build");
     assertThat(
             SearchResults.mergedFor(alone, List.of(store, store.resolve("lost"))).state().verdict())
         .isEqualTo(Verdict.PASS);
@@ -313,7 +310,7 @@ class BugSearchTest {
     try (BugSearch search =
         new BugSearch(
             request,
-            new SearchSubject("", null, List.of()),
+            new SearchSubject("", shard, List.of()),
             BugSearchTest::trial,
             testbed,
             store,
