@@ -21,6 +21,7 @@ import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.PolicyFiles;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
+import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.Machine;
@@ -119,6 +120,13 @@ public final class GateCommand extends Subcommand {
           "With --init: write a policy for this topology. Otherwise: leave out the clusters of other topologies.")
   @Nullable Topology topology;
 
+  @Option(
+      names = "--runtime",
+      paramLabel = "RUNTIME",
+      description =
+          "For the guarantees that name none; see 'ordeal help runtimes'. Default: the policy's, or else simulations beside one real cluster.")
+  @Nullable String runtime;
+
   @Option(names = "--keep-going", description = "With --run: do not stop at the first failure.")
   boolean keepGoing;
 
@@ -167,9 +175,13 @@ public final class GateCommand extends Subcommand {
       throw new UsageException("--kubernetes needs --run.");
     }
     if (init) {
+      refuse("has no effect with --init", "--runtime");
       return init();
     }
-    Policy rules = Policy.read(policy); // A mistake in it is reported before any download.
+    Map<String, String> defaults =
+        runtime == null ? Map.of() : Map.of("runtime", Runtimes.named(runtime).name());
+    Policy rules =
+        Policy.read(policy, defaults); // A mistake in it is reported before any download.
     if (asJob && !dryRun) {
       return inPods(rules, console, output);
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -75,8 +76,17 @@ public record Policy(
    * @throws UsageException if it is missing or is not a valid policy
    */
   public static Policy read(Path path) {
+    return read(path, Map.of());
+  }
+
+  /** Reads a policy file, with some keys of its {@code defaults} replaced. */
+  public static Policy read(Path path, Map<String, String> defaults) {
     try {
-      return parse(path.toString(), new String(Files.readAllBytes(path), StandardCharsets.UTF_8));
+      String text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+      return parse(
+          PolicyEntry.parse(path.toString(), text, KEYS).withDefaults(defaults),
+          path.toString(),
+          specsBeside(path.toString()));
     } catch (NoSuchFileException e) {
       throw new UsageException(
           "There is no policy file %s. 'ordeal gate --init' writes one.".formatted(path), e);
@@ -87,7 +97,11 @@ public record Policy(
 
   /** Reads the text of a policy, whose paths are relative to its file. */
   public static Policy parse(String file, String text) {
-    return parse(file, text, name -> SpecFile.read(Path.of(file).resolveSibling(name)));
+    return parse(file, text, specsBeside(file));
+  }
+
+  private static Function<String, RunSpec> specsBeside(String file) {
+    return name -> SpecFile.read(Path.of(file).resolveSibling(name));
   }
 
   /**
@@ -97,7 +111,10 @@ public record Policy(
    * @throws UsageException if it is not a valid policy
    */
   public static Policy parse(String file, String text, Function<String, RunSpec> specs) {
-    PolicyEntry policy = PolicyEntry.parse(file, text, KEYS);
+    return parse(PolicyEntry.parse(file, text, KEYS), file, specs);
+  }
+
+  private static Policy parse(PolicyEntry policy, String file, Function<String, RunSpec> specs) {
     List<PolicyRule> rules = new ArrayList<>();
     rules(policy, "guarantees", GuaranteeRule.KEYS).map(GuaranteeRule::of).forEach(rules::add);
     rules(policy, "transitions", GuaranteeRule.TRANSITION_KEYS)

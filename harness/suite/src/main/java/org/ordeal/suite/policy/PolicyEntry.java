@@ -4,6 +4,7 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.ordeal.model.configuration.Values;
 import org.ordeal.model.failure.Suggestions;
 import org.ordeal.model.failure.UsageException;
+import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -45,6 +47,9 @@ public final class PolicyEntry {
   private final String file;
   private final Node node;
   private final Map<String, Node> values = new LinkedHashMap<>();
+
+  /** From the command line; they replace those of the file. */
+  private final Map<String, Node> givenDefaults = new HashMap<>();
 
   /** The line on which each removed key first stands; shared by the entries of a file. */
   private final Map<String, Integer> removed;
@@ -116,6 +121,20 @@ public final class PolicyEntry {
     };
   }
 
+  PolicyEntry withDefaults(Map<String, String> given) {
+    given.forEach(
+        (key, text) ->
+            givenDefaults.put(
+                key,
+                new ScalarNode(
+                    Tag.STR,
+                    text,
+                    node.getStartMark(),
+                    node.getEndMark(),
+                    DumperOptions.ScalarStyle.PLAIN)));
+    return this;
+  }
+
   /**
    * Returns the rules under a key. Each takes those of its keys that it lacks from {@code
    * defaults}, but a rule that describes its cluster takes no other description.
@@ -134,7 +153,10 @@ public final class PolicyEntry {
       } else if (rule.values.containsKey("like")) {
         wanted.removeAll(Set.of("topology", "nodes", "flush"));
       }
-      wanted.forEach(own -> rule.values.computeIfAbsent(own, inherited::get));
+      wanted.forEach(
+          own ->
+              rule.values.computeIfAbsent(
+                  own, _ -> givenDefaults.getOrDefault(own, inherited.get(own))));
     }
     return rules.stream();
   }
