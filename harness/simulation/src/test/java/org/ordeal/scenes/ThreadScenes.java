@@ -262,6 +262,30 @@ public final class ThreadScenes {
     return rounds;
   }
 
+  public static Object workInTwoLoops() throws InterruptedException {
+    long rounds = 0;
+    while (rounds < 5_002_000) {
+      rounds++;
+    }
+    return rounds + count(1_000_000);
+  }
+
+  private static long count(long most) throws InterruptedException {
+    long rounds = 0;
+    while (rounds < most) {
+      rounds++;
+    }
+    Thread.sleep(1);
+    return rounds;
+  }
+
+  public static Object workUntilKilled() throws InterruptedException {
+    SimulatedProcess other = Stage.start(() -> count(Long.MAX_VALUE));
+    Thread.sleep(60_000);
+    other.kill();
+    return "killed";
+  }
+
   /** The loop spins at first, so the brake learns of it. Then it has work. */
   public static Object spinAndThenWork() throws InterruptedException {
     AtomicBoolean due = new AtomicBoolean();

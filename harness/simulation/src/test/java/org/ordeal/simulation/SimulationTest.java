@@ -103,10 +103,11 @@ class SimulationTest {
     assertThat(other.fingerprint()).isNotEqualTo(warm.fingerprint());
   }
 
-  @Test
-  void shouldDoubtATrialInWhichItHeldWorkBack() throws IOException {
-    assertThat(jvm.play(ThreadScenes.class, "workForLong", 1).doubts())
-        .contains("ThreadScenes.workForLong", "held it back");
+  @ParameterizedTest
+  @CsvSource({"workForLong, workForLong", "workInTwoLoops, count", "workUntilKilled, count"})
+  void shouldDoubtATrialInWhichItHeldWorkBack(String scene, String loop) throws IOException {
+    assertThat(jvm.play(ThreadScenes.class, scene, 1).doubts())
+        .contains("ThreadScenes." + loop, "held it back");
   }
 
   @Test

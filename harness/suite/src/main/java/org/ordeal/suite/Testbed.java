@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
@@ -49,6 +50,12 @@ import org.ordeal.workloads.Workloads;
  * so that tests can replace the clusters.
  */
 public class Testbed {
+  /** The second simulated run is made twice, and then one in so many. */
+  private static final int REPEAT_EVERY = 25;
+
+  private final AtomicInteger simulated = new AtomicInteger();
+  private boolean repeats = true;
+
   private final Consumer<String> output;
   private final Interruption interruption;
   private final Map<String, SystemUnderTest> systems = new ConcurrentHashMap<>();
@@ -98,6 +105,12 @@ public class Testbed {
       case CLUSTER -> clusters;
       case MACHINE -> 1;
     };
+  }
+
+  /** Makes no simulated run twice, for a caller that compares histories itself. */
+  public Testbed withoutRepeats() {
+    repeats = false;
+    return this;
   }
 
   /** Sets further notes for each run's results. */
@@ -265,6 +278,10 @@ public class Testbed {
     return Run.of(
             plan, runtime(spec), name -> unchanged(spec.withSystem(name)), listener, interruption)
         .noting(notes(plan))
+        .twice(
+            repeats
+                && spec.cluster().simulated()
+                && simulated.getAndIncrement() % REPEAT_EVERY == 1)
         .execute(invocation);
   }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.libc.Errno;
@@ -56,6 +57,9 @@ final class SimulatedDisk implements DiskModel, DiskMount {
   /** Inodes of which the volume has refused or dropped pages, and so differs from the cache. */
   private final Set<Long> failedFiles = new HashSet<>();
 
+  /** Directories with data that the volume has never seen. */
+  private final Set<String> bypassed = new TreeSet<>();
+
   private record FileIdentity(Path disk, long epoch, long inode) {}
 
   SimulatedDisk(DiskOptions options, Volume volume, Toxics toxics) {
@@ -91,6 +95,13 @@ final class SimulatedDisk implements DiskModel, DiskMount {
 
   @Override
   public void forgetAll() throws IOException {
+    for (String path : bypassed) {
+      SimulatedThread.caller()
+          .kernel()
+          .doubt(
+              "RocksDB has data in %s, which a simulated power loss cannot take: use --runtime process."
+                  .formatted(path));
+    }
     lateErrors.clear();
     failedFiles.clear();
     Mounts.present().unmount(mountPoint);
@@ -252,6 +263,11 @@ final class SimulatedDisk implements DiskModel, DiskMount {
   public long freeBytes() {
     long blocks = Math.max(0, CAPACITY_BYTES - volume.usedBytes()) / BLOCK_BYTES;
     return toxics.room(blocks, BLOCK_BYTES) * BLOCK_BYTES;
+  }
+
+  @Override
+  public void bypassed(String path) {
+    bypassed.add(path);
   }
 
   @Override

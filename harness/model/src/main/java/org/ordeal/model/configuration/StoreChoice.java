@@ -86,7 +86,8 @@ public record StoreChoice(List<Topology> topologies, List<Map<String, String>> a
 
   /** Returns whether some properties of a broker put queues, timers or other state into RocksDB. */
   public static boolean usesRocksDb(Map<String, String> properties) {
-    return properties.getOrDefault("storeType", "").contains("RocksDB")
+    return properties.getOrDefault("storeType", "").matches("(?i).*rocksdb.*")
+        || properties.getOrDefault("configManagerVersion", "").equalsIgnoreCase("v2")
         || properties.entrySet().stream()
             .anyMatch(
                 one ->

@@ -1,6 +1,10 @@
 package org.ordeal.runner.plan;
 
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_READS;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
+import static org.ordeal.history.FaultTraits.Trait.REBOOTS_WHEN_HEALED;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,9 +57,18 @@ final class SimulationLimits {
       return Optional.of("servers with a secret property");
     }
     if (spec.members().stream().map(spec::properties).anyMatch(StoreChoice::usesRocksDb)
-        && plan.schedule().faults().stream().anyMatch(one -> one.traits().has(DROPS_UNSYNCED))) {
+        && plan.schedule().faults().stream()
+            .anyMatch(
+                one ->
+                    one.traits()
+                        .has(
+                            DROPS_UNSYNCED,
+                            REBOOTS_WHEN_HEALED,
+                            FAILS_SYNCS,
+                            FAILS_READS,
+                            FILLS_DISK))) {
       return Optional.of(
-          "a power loss under a store in RocksDB, whose native writes it does not see");
+          "a power loss or a failing disk under a store in RocksDB, whose native writes it does not see");
     }
     return Stream.concat(Stream.of(request.system()), plan.needs().upgradeTo().stream())
         .filter(system -> Systems.outline(system).flatMap(JavaBuild::of).isEmpty())

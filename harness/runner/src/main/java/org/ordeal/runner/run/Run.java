@@ -100,6 +100,7 @@ public final class Run {
 
   private final RunFacts facts = new RunFacts();
   private long limitNanos;
+  private boolean twice;
 
   Run(
       RunPlan plan,
@@ -138,6 +139,12 @@ public final class Run {
   /** Adds notes to the results of this run, before it is executed, and returns the run. */
   public Run noting(List<Note> notes) {
     notes.forEach(facts::note);
+    return this;
+  }
+
+  /** Sets whether a simulated run is made twice, and is unknown if its histories differ. */
+  public Run twice(boolean wanted) {
+    twice = wanted;
     return this;
   }
 
@@ -226,7 +233,8 @@ public final class Run {
   private boolean simulate(RunDirectory run) {
     HostDisk disk = HostDisk.of(run.path());
     try (var _ = disk.watch(clock)) {
-      return new SimulatedRun(plan, context, progress).record(run, facts, clock.startMillis());
+      return new SimulatedRun(plan, context, progress)
+          .record(run, facts, clock.startMillis(), twice);
     } catch (InterruptedException | ClosedByInterruptException ended) {
       facts.addInconclusive(ENDED);
     } catch (IOException | UncheckedIOException ours) {

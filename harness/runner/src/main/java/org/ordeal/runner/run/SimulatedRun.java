@@ -1,7 +1,10 @@
 package org.ordeal.runner.run;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.ordeal.cluster.simulation.worker.TrialEnd;
 import org.ordeal.cluster.simulation.worker.TrialOrder;
@@ -12,6 +15,7 @@ import org.ordeal.history.InconclusiveReason;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
 
@@ -36,25 +40,12 @@ final class SimulatedRun {
    * Records the run, and returns whether its history and evidence are stored. If they are not, the
    * facts say why.
    *
+   * @param twice whether to simulate it again, and to doubt it if the histories differ
    * @throws EnvironmentException if this machine cannot simulate
    */
-  boolean record(RunDirectory run, RunFacts facts, long startMillis)
+  boolean record(RunDirectory run, RunFacts facts, long startMillis, boolean twice)
       throws IOException, InterruptedException {
-    var request =
-        new SimulatedDriver.DriverRequest(
-            plan.request(), Documents.digest(plan.schedule()), builds, facts.notes());
-    TrialEnd end =
-        WorkerPool.shared()
-            .run(
-                new TrialOrder(
-                    plan.request().seed(),
-                    run.path().toAbsolutePath().toString(),
-                    startMillis,
-                    builds.stream().map(JavaBuild::classPath).toList(),
-                    builds.stream().map(JavaBuild::digest).toList(),
-                    SimulatedDriver.class.getName(),
-                    Documents.text(request)),
-                this::receive);
+    TrialEnd end = simulate(run, facts, startMillis, this::receive);
     if (!refusal.isEmpty()) {
       throw new EnvironmentException(refusal);
     }
@@ -63,8 +54,43 @@ final class SimulatedRun {
       return false;
     }
     progress.detail(end.statistics());
-    amendEvidence(run, end.doubts());
+    List<String> doubts = new ArrayList<>(end.doubts());
+    if (twice && !repeats(run, facts, startMillis)) {
+      doubts.add("The same seed gave another history when it was simulated again.");
+    }
+    amendEvidence(run, doubts);
     return true;
+  }
+
+  private boolean repeats(RunDirectory run, RunFacts facts, long startMillis)
+      throws IOException, InterruptedException {
+    RunDirectory again = new RunDirectory(Files.createTempDirectory(run.path(), "again"));
+    try {
+      again.write(run.info());
+      return simulate(again, facts, startMillis, (_, _) -> {}).finished()
+          && Files.mismatch(run.history(), again.history()) < 0;
+    } finally {
+      FileTree.discard(again.path());
+    }
+  }
+
+  private TrialEnd simulate(
+      RunDirectory run, RunFacts facts, long startMillis, BiConsumer<String, String> listener)
+      throws InterruptedException {
+    var request =
+        new SimulatedDriver.DriverRequest(
+            plan.request(), Documents.digest(plan.schedule()), builds, facts.notes());
+    return WorkerPool.shared()
+        .run(
+            new TrialOrder(
+                plan.request().seed(),
+                run.path().toAbsolutePath().toString(),
+                startMillis,
+                builds.stream().map(JavaBuild::classPath).toList(),
+                builds.stream().map(JavaBuild::digest).toList(),
+                SimulatedDriver.class.getName(),
+                Documents.text(request)),
+            listener);
   }
 
   private void receive(String kind, String text) {

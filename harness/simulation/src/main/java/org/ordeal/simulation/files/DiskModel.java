@@ -76,6 +76,9 @@ public interface DiskModel {
 
   long freeBytes();
 
+  /** Notes that native code has stored data in a directory, past this model. */
+  void bypassed(String path);
+
   /** Follows the real call, so that a fault can hold the caller after its change took effect. */
   void finishCall();
 }

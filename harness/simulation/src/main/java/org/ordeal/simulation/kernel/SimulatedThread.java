@@ -106,6 +106,9 @@ public final class SimulatedThread implements Executor {
 
   /** Drops the stack of a killed thread, so that not even its {@code finally} blocks run. */
   void bury() {
+    if (!ended) {
+      kernel.brake.killed(this);
+    }
     ended = true;
     facade = null;
     resumption = null;

@@ -38,7 +38,7 @@ final class SpinBrake {
 
   /** A brake that is on. */
   static final class Braking {
-    private final String loop;
+    private String loop;
     private final long sinceNanos;
     private final int sliceRounds;
     private int roundsInSlice;
@@ -71,6 +71,9 @@ final class SpinBrake {
       thread.braking = braking;
     }
     if (braking != null && thread.loopRounds % braking.sliceRounds == 0) {
+      if (braking.roundsInSlice == 0 && !spinning.contains(braking.loop)) {
+        braking.loop = loop; // The work has moved on.
+      }
       thread.delay(kernel.dice.around(PAUSE_NANOS));
       braking.roundsInSlice = 0;
     }
@@ -88,10 +91,24 @@ final class SpinBrake {
   /** Takes the brake off a thread that waits of its own accord, or has ended. */
   void release(SimulatedThread thread, Braking braking) {
     thread.braking = null;
-    long brakedNanos = kernel.nanos() - braking.sinceNanos;
     if (braking.roundsInSlice <= ROUNDS_TO_NOTICE) {
       spinning.add(braking.loop);
-    } else if (brakedNanos > HARMLESS_NANOS) {
+    } else {
+      doubt(thread, braking);
+    }
+  }
+
+  /** Takes a thread that is killed. Whether its loop was work can no longer be seen. */
+  void killed(SimulatedThread thread) {
+    Braking braking = thread.braking;
+    if (braking != null && !spinning.contains(braking.loop)) {
+      doubt(thread, braking);
+    }
+  }
+
+  private void doubt(SimulatedThread thread, Braking braking) {
+    long brakedNanos = kernel.nanos() - braking.sinceNanos;
+    if (brakedNanos > HARMLESS_NANOS) {
       kernel.doubt(
           "The simulator took a long loop in %s of %s for a spinning one, and held it back for %d s."
               .formatted(braking.loop, thread.process.name(), brakedNanos / 1_000_000_000));

@@ -24,6 +24,10 @@ public final class Tripwire {
 
   private static final String SIMULATOR = "org.ordeal.simulation.";
 
+  /** Much quicker than a stack trace, which few threads need. */
+  private static final StackWalker CLASSES =
+      StackWalker.getInstance(StackWalker.Option.DROP_METHOD_INFO);
+
   /** The fate of the thread. */
   public enum TripEffect {
     /** It gets an {@link OutOfMemoryError}. */
@@ -35,6 +39,7 @@ public final class Tripwire {
   private final SimulatedProcess process;
   private final TripEffect effect;
   private final String within;
+  private final String withinClass;
   private final Dice dice;
   private final long startNanos;
   private final List<String> places = new ArrayList<>();
@@ -52,6 +57,7 @@ public final class Tripwire {
     this.process = process;
     this.effect = effect;
     this.within = within;
+    this.withinClass = within.substring(0, Math.max(0, within.lastIndexOf('.')));
     this.dice = new Dice(seed, "tripwire");
     this.startNanos = SimulatedThread.caller().kernel.nanos();
     process.tripwire = this;
@@ -66,6 +72,10 @@ public final class Tripwire {
   }
 
   private void meet(SimulatedThread thread) {
+    if (!CLASSES.walk(
+        frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(withinClass)))) {
+      return;
+    }
     List<StackTraceElement> frames =
         Arrays.stream(new Throwable().getStackTrace())
             .dropWhile(frame -> frame.getClassName().startsWith(SIMULATOR))
@@ -73,6 +83,10 @@ public final class Tripwire {
     if (frames.stream()
         .noneMatch(
             frame -> (frame.getClassName() + "." + frame.getMethodName()).endsWith(within))) {
+      return;
+    }
+    // No memory runs out in the release of a lock.
+    if (effect == TripEffect.ERROR && frames.getFirst().getMethodName().matches("unlock|release")) {
       return;
     }
     String place = String.join(" < ", frames.stream().limit(FRAMES).map(Tripwire::text).toList());

@@ -44,7 +44,8 @@ final class GateRun {
 
   GateRun(ReleaseGate gate, Testbed testbed, List<String> command, Consumer<GateReport> interim) {
     this.gate = gate;
-    this.testbed = testbed;
+    this.testbed = testbed.withoutRepeats(); // The gate asks for its own, which its ledger lists.
+
     this.command = command;
     this.interim = interim;
   }

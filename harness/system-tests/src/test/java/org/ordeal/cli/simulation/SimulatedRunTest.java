@@ -49,7 +49,8 @@ class SimulatedRunTest {
           --system=4.8.0 --topology=single durability | 4.9
           durability --warm-up=1m                                                                    | speed
       --system=5.5.1 --topology=single --proxies=1                                    | proxy
-      --system=5.5.1 --topology=single --faults=power-loss --property=storeType=defaultRocksDB | RocksDB
+      --system=5.5.1 --topology=single --faults=power-loss --property=storeType=defaultrocksdb | RocksDB
+      --system=5.5.1 --topology=single --faults=disk-full --property=configManagerVersion=v2 | RocksDB
       """)
   void shouldRefuseByNameWhatItCannotRun(String options, String name) throws IOException {
     SimulatedTrial trial = SimulatedTrial.of(directory, "--dry-run " + options);

@@ -11,6 +11,8 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.ordeal.simulation.files.DiskModel;
+import org.ordeal.simulation.files.Mounts;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.load.RewritingLoader;
 
@@ -79,10 +81,23 @@ public final class RocksDbHandles {
     SimulatedProcess.current().own(() -> abandon(database));
   }
 
+  /** A fork may keep data there without a setting that Ordeal knows. */
+  private static void noteData(AutoCloseable database) throws ReflectiveOperationException {
+    Class<?> type = database.getClass();
+    Mounts.TrialPath place = Mounts.find((String) type.getMethod("getName").invoke(database));
+    DiskModel disk = place == null ? null : place.disk();
+    if (place != null
+        && disk != null
+        && (Long) type.getMethod("getLatestSequenceNumber").invoke(database) > 0) {
+      disk.bypassed(place.path());
+    }
+  }
+
   private static void abandon(AutoCloseable database) throws IOException {
     Class<?> type = database.getClass();
     try (database) {
       if ((Boolean) type.getMethod("isOwningHandle").invoke(database)) {
+        noteData(database);
         Class<?> options = type.getClassLoader().loadClass("org.rocksdb.MutableDBOptions");
         Object builder = options.getMethod("builder").invoke(null);
         builder

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.ordeal.cluster.runtime.Machine;
@@ -30,6 +31,9 @@ public final class WorkerPool implements AutoCloseable {
 
   /** Processor time of all trials so far. */
   private final AtomicLong spentNanos = new AtomicLong();
+
+  /** The most trials that have run at once. */
+  private final AtomicInteger busiest = new AtomicInteger();
 
   /** Makes a pool whose JVMs get further options. */
   public WorkerPool(List<String> options) {
@@ -77,7 +81,12 @@ public final class WorkerPool implements AutoCloseable {
   }
 
   private SimulationWorker workerFor(TrialOrder order) {
-    Compilers compilers = Compilers.after(Duration.ofNanos(spentNanos.get() / PROCESSORS));
+    Compilers compilers =
+        Compilers.after(
+            Duration.ofNanos(
+                spentNanos.get()
+                    / busiest.accumulateAndGet(
+                        PROCESSORS - processors.availablePermits(), Math::max)));
     for (SimulationWorker warm = idle.poll(); warm != null; warm = idle.poll()) {
       if (warm.compilers() == compilers && warm.accepts(order)) {
         return warm;
