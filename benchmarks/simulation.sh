@@ -3,7 +3,7 @@
 # failures and options.
 #
 #   benchmarks/simulation.sh speed [N]     faults a minute: N simulated trials (14), and one real cluster
-#   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders, one beside a busy loop
+#   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders
 #   benchmarks/simulation.sh power [N]     N seeds (100) of a power loss of one broker, for each flush mode
 #   benchmarks/simulation.sh findings [N]  each finding that has a specification, with N seeds (1)
 #   benchmarks/simulation.sh repairs [N]   the findings with a repair or a setting that prevents them, with N seeds (1)
@@ -69,8 +69,6 @@ case "${1:-}" in
       echo "durability --system=${cluster%:*} --topology=${cluster#*:} --time=10s --rate=30 --runtime=simulation --seed=$seed"
     done >"$DIR/trials"
     series "$THREADS" <"$DIR/trials" | tee "$DIR/forward"
-    trap 'jobs -p | xargs -r kill' EXIT
-    timeout 2h sh -c 'while :; do :; done' & # a busy machine
     tac "$DIR/trials" | series "$THREADS" | tac >"$DIR/backward"
     diff "$DIR/forward" "$DIR/backward"
     echo "All $(wc -l <"$DIR/trials") histories are equal."

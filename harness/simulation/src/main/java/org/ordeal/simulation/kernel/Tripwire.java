@@ -28,6 +28,11 @@ public final class Tripwire {
   private static final StackWalker CLASSES =
       StackWalker.getInstance(StackWalker.Option.DROP_METHOD_INFO);
 
+  /**
+   * After so many looks in vain it looks at every second place only, then every third, and so on.
+   */
+  private static final int MISSES_TO_SLOW_DOWN = 5_000;
+
   /** The fate of the thread. */
   public enum TripEffect {
     /** It gets an {@link OutOfMemoryError}. */
@@ -46,6 +51,8 @@ public final class Tripwire {
   private @Nullable String chosen;
   private @Nullable String tripped;
   private boolean removed;
+  private long passes;
+  private long misses;
 
   /**
    * Sets a tripwire in a process, in place of any other. Only a simulated thread may call it.
@@ -72,10 +79,15 @@ public final class Tripwire {
   }
 
   private void meet(SimulatedThread thread) {
-    if (!CLASSES.walk(
-        frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(withinClass)))) {
+    if (++passes % (1 + misses / MISSES_TO_SLOW_DOWN) != 0) {
       return;
     }
+    if (!CLASSES.walk(
+        frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(withinClass)))) {
+      misses++;
+      return;
+    }
+    misses = 0;
     List<StackTraceElement> frames =
         Arrays.stream(new Throwable().getStackTrace())
             .dropWhile(frame -> frame.getClassName().startsWith(SIMULATOR))

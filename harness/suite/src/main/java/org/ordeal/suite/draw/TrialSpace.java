@@ -177,7 +177,10 @@ public final class TrialSpace {
             Topology.ASYNC_MASTER);
     List<Topology> allowed = limits.topologies.isEmpty() ? usual : limits.topologies;
     List<Topology> aimed = focus.topologies().stream().filter(allowed::contains).toList();
-    Topology topology = random.pick(aimed.isEmpty() ? allowed : aimed);
+    boolean alone =
+        focus.method().isPresent() && allowed.contains(Topology.SINGLE) && random.nextBoolean();
+    Topology topology =
+        aimed.isEmpty() && alone ? Topology.SINGLE : random.pick(aimed.isEmpty() ? allowed : aimed);
     Integer nodes = topology == Topology.CONTROLLER && random.nextBoolean() ? 2 : null;
     return Servers.of(topology, random.nextInt(3) == 0 ? Flush.ASYNC : Flush.SYNC)
         .withRuntime(Servers.SIMULATION)
