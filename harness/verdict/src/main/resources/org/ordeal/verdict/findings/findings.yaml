@@ -27,6 +27,11 @@
         traceSeconds: -1
         fault: {effects: [deposes-leader], hits: FAIL_OVER, sinceSeconds: 0}
         message: NEWEST
+      - anomalies: [lost] # a short partition ends, and the link is closed before the election is seen
+        trace: '^(?<time>.{23}) ERROR \S+ - Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
+        traceSeconds: -1
+        fault: {effects: [cuts-network], hits: LEADER, sinceSeconds: 0}
+        message: NEWEST
       - anomalies: [consumed-then-lost, truncated, inconsistent-offset] # alone, it also delivers at once
         most: 5
         trace: 'Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
@@ -2826,3 +2831,311 @@
       trial: 此后 5.1.4 提供了全部 120 条消息。
       needs: CommitLog 位于多块磁盘，其中一块的使用率超过 85 %；Broker 在再写满几个文件之前重启。
       upstream: "#8859 报告了这两个文件，并询问重启是否有风险。"
+
+- id: same-millisecond-pop
+  title: A change of the invisible time in the millisecond of the pop drops messages
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: No fault. The broker handles a pop and a change of the invisible time of its first message in one millisecond. The old and the new time differ by a few seconds at most.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: "#10276 was a similar collision of keys with pops in RocksDB, and is fixed."
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {unless: {popConsumerKVServiceEnable: "true"}}
+  signatures: {} # the broker logs nothing
+  remedy:
+    text: Keep pops in RocksDB, with popConsumerKVServiceInit=true and popConsumerKVServiceEnable=true, but see `early-pops`. By the source, a consumer also avoids the defect if it waits 2 ms before the change.
+    properties: {popConsumerKVServiceInit: "true", popConsumerKVServiceEnable: "true"}
+    trial: With these settings, the run below passed once.
+  analysis:
+    effect: A message of that pop is neither acknowledged nor delivered again.
+    cause: |-
+      `PopReviveService` keeps checkpoints in a map. Their key is the topic, group, queue, first offset, time of the pop and broker (lines 396 and 411 in 5.5.1). `ChangeInvisibleTimeProcessor` writes a new checkpoint with the message's offset and the current time (lines 168, 315 and 317), and then acknowledges the message in the old checkpoint. For the first message of a pop, in the same millisecond, both checkpoints have the same key.
+
+      If the service reads both before it has revived the earlier one, the later one replaces it. With a shorter time, the old checkpoint stays, and its acknowledgement cancels the first message. With a longer time, the new checkpoint stays, and nothing brings the other messages of the pop again.
+    seen: Seen only in the simulation, where code takes no time, so that the collision is far likelier than on a real broker. In the run below, 1 of 319 messages never came again, and the log of pops shows both checkpoints. Runs have no signature for it, so it is "New" there.
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, nameServers: 1, runtime: simulation, properties: {enablePopLog: "true"}}
+      load: {workload: application, timeMillis: 16000, rate: 20, shape: {queues: 2, features: invisible-time}}
+      faults: {requests: [], recoveryMillis: 20000}
+      seed: 1
+    diagram: |
+      Consumer->>Broker: pop
+      Consumer->>Broker: change the time, same millisecond
+      Note over Broker: two checkpoints, one key
+      Broker-xConsumer: no retry
+    chinese:
+      title: 在 Pop 的同一毫秒内修改不可见时间会丢弃消息
+      effect: 该次 Pop 中的某条消息既未被确认，也不再重投。
+      cause: |-
+        `PopReviveService` 把检查点保存在一个 Map 中，键由 Topic、消费组、队列、起始位点、Pop 时间和 Broker 组成（5.5.1 第 396、411 行）。`ChangeInvisibleTimeProcessor` 以消息的位点和当前时间写入新检查点（第 168、315、317 行），然后在旧检查点中确认该消息。对于一次 Pop 的第一条消息，若处于同一毫秒，两个检查点的键相同。
+
+        如果该服务在重投较早的检查点之前读到了两者，较晚的就会覆盖较早的。时间改短时，留下的是旧检查点，针对它的确认取消了第一条消息的重投。时间改长时，留下的是新检查点，该次 Pop 的其他消息不再重投。
+      seen: 仅在模拟中出现。模拟中代码不耗时，因此这种冲突远比真实 Broker 上容易发生。下面的运行中，319 条消息有 1 条再未到达，Pop 日志中可见两个检查点。运行中没有它的特征，因此显示为“New”。
+      remedy: 设置 popConsumerKVServiceInit=true 和 popConsumerKVServiceEnable=true，把 Pop 状态存入 RocksDB，但请参阅 `early-pops`。从源码看，消费者在修改之前等待 2 毫秒也可避免。
+      trial: 使用这些设置时，下面的运行通过了一次。
+      needs: 无需故障。Broker 在同一毫秒内处理一次 Pop 和对其第一条消息不可见时间的修改，且新旧时间至多相差几秒。
+      guarantee: *at-least-once-zh
+      upstream: "#10276 是 Pop 状态存入 RocksDB 时类似的键冲突，已修复。"
+
+- id: compressed-register
+  title: A broker that compresses its registration never gets a route
+  assessment:
+    harm: OUTAGE
+    likelihood: OCCASIONAL
+    needs: No fault. A broker has compressedRegister=true.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": compressedRegister}
+  signatures: {} # the cluster never starts, so the run is 'unknown'
+  remedy:
+    text: Keep the default, compressedRegister=false.
+    properties: {compressedRegister: "false"}
+    prevents: true
+    trial: A simulated broker with this setting registered and served.
+  analysis:
+    effect: The broker runs, but the NameServers refuse its registration, so clients do not find it.
+    cause: "`BrokerOuterAPI.registerBrokerAll` compresses the body (line 525 in 5.5.1), but always sets `compressed=false` in the header (line 517). The NameServer reads the body as plain JSON, and logs `Failed to decode RegisterBrokerBody`."
+    seen: Seen in the simulation, and in one run of a real broker. Such a run ends as `unknown`, because the cluster never serves.
+    diagram: |
+      Broker->>NameServer: compressed body, header says plain
+      NameServer-xBroker: cannot decode
+    chinese:
+      title: 压缩注册信息的 Broker 始终没有路由
+      effect: Broker 在运行，但 NameServer 拒绝其注册，客户端因此找不到它。
+      cause: "`BrokerOuterAPI.registerBrokerAll` 压缩了请求体（5.5.1 第 525 行），却总在请求头中设置 `compressed=false`（第 517 行）。NameServer 把请求体当作普通 JSON 读取，并记录 `Failed to decode RegisterBrokerBody`。"
+      seen: 在模拟中和真实 Broker 的一次运行中出现。集群始终无法提供服务，因此这样的运行以 `unknown` 结束。
+      remedy: 保持默认值 compressedRegister=false。
+      trial: 使用该设置的模拟 Broker 完成了注册并提供服务。
+      needs: 无需故障。Broker 设置了 compressedRegister=true。
+
+- id: double-write-start
+  title: A broker that writes its queues to files and RocksDB does not start without a second setting
+  assessment:
+    harm: OUTAGE
+    likelihood: OCCASIONAL
+    needs: No fault. A broker has rocksdbCQDoubleWriteEnable=true, and the default combineCQUseRocksdbForLmq=false.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": rocksdbCQDoubleWriteEnable, unless: {storeType: defaultRocksDB}}
+  signatures: {} # the cluster never starts, so the run is 'unknown'
+  remedy:
+    text: Also set combineCQUseRocksdbForLmq=true.
+    properties: {combineCQUseRocksdbForLmq: "true"}
+    prevents: true
+    trial: A simulated broker with both settings started and served.
+  analysis:
+    effect: The broker exits during its start. The only hint is a warning in `lite.log`, which names no setting.
+    cause: "With double writes, `BrokerController` always creates a `RocksDBLiteLifecycleManager` (lines 399 and 400 in 5.5.1), even if no lite topic is used. Without combineCQUseRocksdbForLmq, its `init` logs `rocksdbCQ is not ready for LMQ` and aborts the start (lines 111 to 113). The source intends this abort."
+    seen: Seen in the simulation, and in one run of a real broker, which exited with code 253 and logged no error. Such a run ends as `unknown`.
+    diagram: |
+      Broker->>Lite topics: init
+      Lite topics-xBroker: not ready for LMQ
+      Note over Broker: exits
+    chinese:
+      title: 队列双写到文件和 RocksDB 的 Broker 缺少另一项配置便无法启动
+      effect: Broker 在启动期间退出。唯一的线索是 `lite.log` 中的一条警告，且未指出任何配置项。
+      cause: "开启双写时，即使不使用 Lite Topic，`BrokerController` 也总会创建 `RocksDBLiteLifecycleManager`（5.5.1 第 399、400 行）。若未开启 combineCQUseRocksdbForLmq，其 `init` 会记录 `rocksdbCQ is not ready for LMQ` 并中止启动（第 111 至 113 行）。源码有意在此中止。"
+      seen: 在模拟中和真实 Broker 的一次运行中出现；该 Broker 以退出码 253 退出，没有记录任何错误。这样的运行以 `unknown` 结束。
+      remedy: 同时设置 combineCQUseRocksdbForLmq=true。
+      trial: 同时使用两项设置的模拟 Broker 能够启动并提供服务。
+      needs: 无需故障。Broker 设置了 rocksdbCQDoubleWriteEnable=true，而 combineCQUseRocksdbForLmq 保持默认值 false。
+
+- id: accelerated-recovery
+  title: With accelerated recovery, a new broker fails its first start after a kill
+  assessment:
+    harm: OUTAGE
+    likelihood: RARE
+    needs: A broker with enableAcceleratedRecovery=true is killed soon after its first message, before the next thorough flush of its queues. That flush comes once a minute.
+    status: UNREPORTED
+    upstream: "#9666 proposed the setting."
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": enableAcceleratedRecovery, unless: {storeType: defaultRocksDB}}
+  signatures:
+    runs:
+      - anomalies: [not-serving]
+        match: [{observed: process-ended}]
+        trace: Accelerated recovery is enabled but checkpoint's logicsPhysicalOffset is invalid
+  remedy:
+    text: Keep the default, enableAcceleratedRecovery=false.
+    properties: {enableAcceleratedRecovery: "false"}
+    prevents: true
+    trial: A simulated broker with this setting started at once after such a kill.
+  analysis:
+    effect: The start fails. The next start succeeds, but takes the crash for a clean shutdown, and so skips the recovery from a crash.
+    cause: |-
+      After a crash, `ConsumeQueueStore.getDispatchFromPhyOffset` throws if the checkpoint has the time of a message, but no position of the queues (lines 120 and 121 in 5.5.1). That state is normal in a new store, because only the thorough flush sets the position (lines 684 to 709).
+
+      The failed start calls `DefaultMessageStore.shutdown`, which deletes the file `abort` (lines 581 and 582). The next start logs `last shutdown normally`.
+    seen: Seen in the simulation, and in one run of a real broker. That broker served after its second start, and had all 495 acknowledged messages. We saw no harm from the skipped recovery.
+    diagram: |
+      Note over Broker: killed in its first minute
+      Checkpoint-xBroker: no position, the start fails
+      Broker->>Disk: delete abort
+      Note over Broker: the next start sees no crash
+    chinese:
+      title: 开启加速恢复时，新 Broker 被杀后的第一次启动失败
+      effect: 启动失败。下一次启动能够成功，但会把崩溃当作正常关闭，因而跳过崩溃恢复。
+      cause: |-
+        崩溃之后，如果检查点中有消息的时间，却没有队列的位置，`ConsumeQueueStore.getDispatchFromPhyOffset` 就会抛出异常（5.5.1 第 120、121 行）。这种状态在新的存储中是正常的，因为只有彻底刷盘才会设置该位置（第 684 至 709 行）。
+
+        失败的启动会调用 `DefaultMessageStore.shutdown`，删除 `abort` 文件（第 581、582 行）。下一次启动便记录 `last shutdown normally`。
+      seen: 在模拟中和真实 Broker 的一次运行中出现。该 Broker 第二次启动后恢复服务，495 条已确认的消息都在。我们没有观察到跳过恢复造成的危害。
+      remedy: 保持默认值 enableAcceleratedRecovery=false。
+      trial: 使用该设置的模拟 Broker 在同样被杀之后一次启动成功。
+      needs: enableAcceleratedRecovery=true 的 Broker 在收到第一条消息后不久、队列下一次彻底刷盘之前被杀。彻底刷盘每分钟一次。
+      upstream: "#9666 提出了该配置项。"
+
+- id: skipped-registration
+  title: With forceRegister=false, a slave never learns the address of a new master
+  assessment:
+    harm: OUTAGE
+    likelihood: OCCASIONAL
+    needs: The master changes in a group with forceRegister=false, and a slave registers with the NameServers before the new master does.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller], "on": forceRegister=false, unless: {enableSplitRegistration: "true"}}
+  signatures: {} # healthy slaves log the same line once
+  remedy:
+    text: Keep the default, forceRegister=true.
+    properties: {forceRegister: "true"}
+    prevents: true
+    trial: With it, the run below passed once.
+  analysis:
+    effect: The slave copies nothing, and logs `connect to master null failed` every 5 s. With two brokers and minInSyncReplicas=2, the group refuses all sends.
+    cause: |-
+      `AutoSwitchHAService.changeToSlave` clears the master's address for replication (line 186 in 5.5.1). The slave gets the new address from the answer to a registration (`BrokerController`, lines 2230 and 2231). It registers at once, but the NameServer may not know the new master yet.
+
+      By default, the next periodic registration brings the address. With forceRegister=false, the slave skips that registration as long as its topics have not changed (line 2136).
+    seen: Seen only in the simulation, after planned changes of the master. In the run below, the group acknowledged no send in the 60 s after the change. Runs have no signature for it, so it is "New" there.
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: controller, flush: sync, nodes: 2, nameServers: 1, runtime: simulation, properties: {forceRegister: "false", allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {workload: durability, timeMillis: 10000, rate: 20, clients: 1}
+      faults: {requests: ["transfer:follower"], recoveryMillis: 60000}
+      seed: 1
+    diagram: |
+      Slave->>NameServer: register
+      NameServer->>Slave: no master
+      Master->>NameServer: register
+      Note over Slave: never registers again
+    chinese:
+      title: forceRegister=false 时，Slave 始终得不到新 Master 的地址
+      effect: Slave 不复制任何数据，每 5 秒记录一次 `connect to master null failed`。若只有两个 Broker 且 minInSyncReplicas=2，该组拒绝所有发送。
+      cause: |-
+        `AutoSwitchHAService.changeToSlave` 清除用于复制的 Master 地址（5.5.1 第 186 行）。Slave 从注册的应答中获得新地址（`BrokerController` 第 2230、2231 行）。它会立即注册，但此时 NameServer 可能还不知道新 Master。
+
+        默认情况下，下一次定期注册会带来该地址。forceRegister=false 时，只要 Topic 没有变化，Slave 就跳过定期注册（第 2136 行）。
+      seen: 仅在模拟中出现，发生在计划内的 Master 切换之后。下面的运行中，该组在切换后的 60 秒内没有确认任何发送。运行中没有它的特征，因此显示为“New”。
+      remedy: 保持默认值 forceRegister=true。
+      trial: 设置后，下面的运行通过了一次。
+      needs: forceRegister=false 的组切换 Master，且某个 Slave 先于新 Master 向 NameServer 注册。
+
+- id: ended-thread
+  title: An error ends a service thread, and the broker stays up without it
+  assessment:
+    harm: OUTAGE
+    likelihood: RARE
+    needs: An `Error`, such as an `OutOfMemoryError`, is thrown in a thread that syncs, builds queues or replicates, and the JVM goes on.
+    status: UNREPORTED
+    upstream: "#7902 was the same defect in `ReputMessageService`, and is fixed for that thread."
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {}
+  signatures: {} # the error is only in the console's output
+  remedy:
+    text: No remedy is known. Watch the broker's standard error for `Exception in thread`. By the source, only a restart of the broker reliably brings the thread back.
+  analysis:
+    effect: A master with SYNC_FLUSH answers sends with `FLUSH_DISK_TIMEOUT`, or a slave falls behind for good. The broker's log files do not name the error.
+    cause: |-
+      The loops of these threads catch only `Exception`, and `ServiceThread` neither starts an ended thread again nor stops the broker. We saw three such threads end (lines of 5.5.1):
+
+      - `GroupCommitService` (`CommitLog`, line 1775) syncs the log with SYNC_FLUSH.
+      - `DispatchService` (`DefaultMessageStore`, line 2955) builds the queues with enableBuildConsumeQueueConcurrently=true.
+      - `AutoSwitchHAClient` (line 422) copies the log to a slave in controller mode.
+    seen: Seen only in the simulation, which alone has the fault `thread-error`. The injected error stands for a failed allocation nearby; the line that it hits may itself allocate nothing. Runs have no signature for it, so it is "New" there.
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, flush: sync, nameServers: 1, runtime: simulation}
+      load: {workload: durability, timeMillis: 6000, rate: 20, clients: 1}
+      faults: {requests: ["thread-error:leader@in=GroupCommitService.swapRequests"], recoveryMillis: 20000}
+      seed: 1
+    diagram: |
+      Note over Flusher: an error ends the thread
+      Producer->>Broker: send
+      Broker-xFlusher: sync
+      Broker->>Producer: FLUSH_DISK_TIMEOUT
+    chinese:
+      title: Error 终止服务线程后，Broker 仍继续运行
+      effect: SYNC_FLUSH 的 Master 对发送返回 `FLUSH_DISK_TIMEOUT`，或者 Slave 一直落后。Broker 的日志文件中没有该错误。
+      cause: |-
+        这些线程的循环只捕获 `Exception`，而 `ServiceThread` 既不重启已终止的线程，也不停止 Broker。我们观察到三个这样的线程终止（行号取自 5.5.1）：
+
+        - `GroupCommitService`（`CommitLog` 第 1775 行）在 SYNC_FLUSH 下负责刷盘。
+        - `DispatchService`（`DefaultMessageStore` 第 2955 行）在 enableBuildConsumeQueueConcurrently=true 时构建队列。
+        - `AutoSwitchHAClient`（第 422 行）在 Controller 模式下把日志复制到 Slave。
+      seen: 仅在模拟中出现，只有模拟才有 `thread-error` 故障。注入的错误代表附近一次失败的内存分配；被命中的那一行本身未必分配内存。运行中没有它的特征，因此显示为“New”。
+      remedy: 尚无已知对策。请监控 Broker 标准错误输出中的 `Exception in thread`。从源码看，只有重启 Broker 才能可靠地恢复该线程。
+      needs: 负责刷盘、构建队列或复制的线程中抛出 `Error`（例如 `OutOfMemoryError`），而 JVM 继续运行。
+      upstream: "#7902 是 `ReputMessageService` 中的同一缺陷，仅该线程已修复。"
+
+- id: rocksdb-truncation
+  title: With queues in RocksDB, a truncation cuts a queue too far
+  assessment:
+    harm: WRONG
+    likelihood: RARE
+    needs: A slave with storeType=defaultRocksDB truncates its log. By the source, lasting harm also needs its election before it copies another message of the affected queue.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller], "on": storeType=defaultRocksDB}
+  signatures: {}
+  remedy:
+    text: No remedy is known for queues in RocksDB. Queues in files ended at the right offset in the same test.
+  analysis:
+    effect: The queue ends before messages that the log has kept, and the next send gets an offset that is in use.
+    cause: "`RocksDBConsumeQueueOffsetTable.correctMaxCqOffset` searches for the last entry before the cut (line 664 in 5.5.1). When `RocksDBConsumeQueueTable.binarySearchInCQ` meets the entry exactly at the cut, it stops (lines 324 to 329). It returns an earlier probe, or nothing, instead of the entry before."
+    seen: Seen only in a test of Apache's store classes, neither in the simulation nor in a real cluster. After `truncateFiles` had kept 49 of 100 messages, the queue ended at offset 1, and the next message got offset 1. Of 30 random sequences of operations, 5 failed.
+    repair: In `correctMaxCqOffset`, search for the position one byte before the cut. With this change, the queue ended at 49, and all 30 sequences passed.
+    diagram: |
+      Slave->>Log: truncate, keep 49 messages
+      Slave->>Queue: search for the last kept entry
+      Queue-xSlave: ends at 1
+    chinese:
+      title: 队列存入 RocksDB 时，截断会多截队列
+      effect: 队列的末尾位于日志仍保留的消息之前，下一次发送会得到已被使用的位点。
+      cause: "`RocksDBConsumeQueueOffsetTable.correctMaxCqOffset` 查找截断点之前的最后一个条目（5.5.1 第 664 行）。`RocksDBConsumeQueueTable.binarySearchInCQ` 遇到恰好位于截断点的条目时便停止（第 324 至 329 行），返回的是较早的一次探测结果或空结果，而不是前一个条目。"
+      seen: 仅在针对 Apache 存储类的测试中出现，模拟和真实集群中均未出现。`truncateFiles` 保留 100 条消息中的 49 条后，队列止于位点 1，下一条消息得到位点 1。30 个随机操作序列中有 5 个失败。
+      remedy: 对存入 RocksDB 的队列尚无已知对策。同一测试中，文件形式的队列止于正确的位点。
+      needs: storeType=defaultRocksDB 的 Slave 截断其日志。从源码看，还需它在复制到该队列的下一条消息之前当选，才会造成持久危害。
+      repair: 在 `correctMaxCqOffset` 中改为查找截断点之前一个字节的位置。这样修改后，队列止于 49，30 个序列全部通过。
+
+- id: split-handshake
+  title: A slave drops its connection if the master's handshake arrives in two parts
+  assessment:
+    harm: MINOR
+    likelihood: RARE
+    needs: A slave reads the header of the master's handshake before the body has arrived.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures: {}
+  remedy:
+    text: No remedy is known. The slave tries again by itself.
+  analysis:
+    effect: The slave logs `State not matched`, closes the connection, and joins at least 5 s later.
+    cause: "`AutoSwitchHAConnection` writes the header and the body separately (lines 508 and 515 in 5.5.1). A slave that has read only the header calls `AutoSwitchHAClient.handshakeWithMaster` again, which sends a second handshake (line 309). The master answers both. The slave has by then begun the transfer, and takes the second answer for an error (lines 502 to 508)."
+    seen: Seen only in a prototype of the simulation, which gave each write its own delay. The slaves logged the error 120 times, and no send was acknowledged for 300 s. On a real network, we expect it to be rare.
+    diagram: |
+      Slave->>Master: handshake
+      Master->>Slave: header only
+      Slave->>Master: handshake again
+      Master->>Slave: body
+      Master-xSlave: second answer, an error
+    chinese:
+      title: Master 的握手应答分两段到达时，Slave 会断开连接
+      effect: Slave 记录 `State not matched` 并关闭连接，至少晚 5 秒才能加入。
+      cause: "`AutoSwitchHAConnection` 分两次写出头部和正文（5.5.1 第 508、515 行）。只读到头部的 Slave 会再次调用 `AutoSwitchHAClient.handshakeWithMaster`，从而第二次发送握手（第 309 行）。Master 对两次都作应答。此时 Slave 已开始传输，便把第二个应答当作错误（第 502 至 508 行）。"
+      seen: 仅在模拟的一个原型中出现，该原型给每次写入单独的延迟。Slave 记录该错误 120 次，300 秒内没有任何发送得到确认。我们预计它在真实网络中很少发生。
+      remedy: 尚无已知对策。Slave 会自行重试。
+      needs: Slave 在正文到达之前读到了 Master 握手应答的头部。
