@@ -334,6 +334,12 @@ public final class BrokerWire implements AutoCloseable {
       default -> throw refused(address, response);
     }
     PullMessageResponseHeader answer = header(address, response, PullMessageResponseHeader.class);
+    if (response.getCode() == ResponseCode.PULL_RETRY_IMMEDIATELY
+        && answer.getNextBeginOffset() == offset
+        && offset < answer.getMaxOffset()) {
+      // Flow control: the node neither denies that there are messages, nor skips any.
+      throw new MQBrokerException(response.getCode(), "The broker asks to try again.", address);
+    }
     byte[] body = response.getBody();
     List<MessageExt> found =
         response.getCode() == ResponseCode.SUCCESS && body != null

@@ -126,6 +126,18 @@ class OperationsTest {
   }
 
   @Test
+  void shouldTakeFlowControlForNoAnswerButASkipForAnEmptyOne() throws Exception {
+    node.otherwise = ResponseCode.PULL_RETRY_IMMEDIATELY;
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
+      var operations = new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
+      assertThat(operations.poll(recorder.newProcess(), QUEUE, 100)).isEqualTo(100);
+      assertThat(operations.poll(recorder.newProcess(), QUEUE, 50)).isEqualTo(50);
+    }
+
+    assertThat(ends()).containsExactly(OperationType.FAIL, OperationType.OK);
+  }
+
+  @Test
   void shouldBeginBehindExpiredMessagesButSkipNoneLater() throws Exception {
     node.otherwise = ResponseCode.PULL_OFFSET_MOVED;
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
