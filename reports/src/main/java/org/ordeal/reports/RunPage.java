@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -171,8 +170,7 @@ record RunPage(RunFiles run, LostMessages lost, boolean listed) {
 
   List<Map<String, Object>> logs() throws IOException {
     try {
-      return NodeLogs.read(
-          run.directory(), Instant.parse(run.info().origin().startedAt()), focusSeconds());
+      return NodeLogs.read(run.directory(), run.info().run().logOrigin(), focusSeconds());
     } catch (DateTimeParseException unknown) {
       return List.of(); // without it no line can be placed in the run
     }

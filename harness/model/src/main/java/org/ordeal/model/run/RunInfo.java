@@ -130,6 +130,11 @@ public record RunInfo(
     return spec.cluster().names().byHost();
   }
 
+  /** Returns the start of the run in the logs of its nodes. All simulations begin at one time. */
+  public Instant logOrigin() {
+    return Instant.parse(spec.cluster().simulated() ? "2026-01-01T12:00:00Z" : origin.startedAt());
+  }
+
   /** Returns a sentence for each change of settings. */
   @JsonProperty
   @JsonInclude(NON_EMPTY)

@@ -233,8 +233,7 @@ public final class Run {
   private boolean simulate(RunDirectory run) {
     HostDisk disk = HostDisk.of(run.path());
     try (var _ = disk.watch(clock)) {
-      return new SimulatedRun(plan, context, progress)
-          .record(run, facts, clock.startMillis(), twice);
+      return new SimulatedRun(plan, context, progress).record(run, facts, twice);
     } catch (InterruptedException | ClosedByInterruptException ended) {
       facts.addInconclusive(ENDED);
     } catch (IOException | UncheckedIOException ours) {

@@ -43,9 +43,9 @@ final class SimulatedRun {
    * @param twice whether to simulate it again, and to doubt it if the histories differ
    * @throws EnvironmentException if this machine cannot simulate
    */
-  boolean record(RunDirectory run, RunFacts facts, long startMillis, boolean twice)
+  boolean record(RunDirectory run, RunFacts facts, boolean twice)
       throws IOException, InterruptedException {
-    TrialEnd end = simulate(run, facts, startMillis, this::receive);
+    TrialEnd end = simulate(run, facts, this::receive);
     if (!refusal.isEmpty()) {
       throw new EnvironmentException(refusal);
     }
@@ -55,27 +55,26 @@ final class SimulatedRun {
     }
     progress.detail(end.statistics());
     List<String> doubts = new ArrayList<>(end.doubts());
-    if (twice && !repeats(run, facts, startMillis)) {
+    if (twice && !repeats(run, facts)) {
       doubts.add("The same seed gave another history when it was simulated again.");
     }
     amendEvidence(run, doubts);
     return true;
   }
 
-  private boolean repeats(RunDirectory run, RunFacts facts, long startMillis)
+  private boolean repeats(RunDirectory run, RunFacts facts)
       throws IOException, InterruptedException {
     RunDirectory again = new RunDirectory(Files.createTempDirectory(run.path(), "again"));
     try {
       again.write(run.info());
-      return simulate(again, facts, startMillis, (_, _) -> {}).finished()
+      return simulate(again, facts, (_, _) -> {}).finished()
           && Files.mismatch(run.history(), again.history()) < 0;
     } finally {
       FileTree.discard(again.path());
     }
   }
 
-  private TrialEnd simulate(
-      RunDirectory run, RunFacts facts, long startMillis, BiConsumer<String, String> listener)
+  private TrialEnd simulate(RunDirectory run, RunFacts facts, BiConsumer<String, String> listener)
       throws InterruptedException {
     var request =
         new SimulatedDriver.DriverRequest(
@@ -85,7 +84,6 @@ final class SimulatedRun {
             new TrialOrder(
                 plan.request().seed(),
                 run.path().toAbsolutePath().toString(),
-                startMillis,
                 builds.stream().map(JavaBuild::classPath).toList(),
                 builds.stream().map(JavaBuild::digest).toList(),
                 SimulatedDriver.class.getName(),

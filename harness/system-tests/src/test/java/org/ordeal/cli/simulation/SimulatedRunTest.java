@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.cli.CommandRun;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.simulation.kernel.Kernel;
 
 /** The simulated runs of the first tier. They take the reference, which needs no download. */
 class SimulatedRunTest {
@@ -28,8 +32,32 @@ class SimulatedRunTest {
     assertThat(first.results().faults()).isNotEmpty().allMatch(fault -> fault.tookEffect());
     assertThat(Files.mismatch(first.run().history(), again.run().history())).isNegative();
     assertThat(Files.mismatch(first.run().history(), other.run().history())).isNotNegative();
+    assertThat(first.run().info().logOrigin().toEpochMilli()).isEqualTo(Kernel.ORIGIN_MILLIS);
+    // A history can quote the logs.
+    List<Path> logs = FileTree.files(first.run().node("n0").resolve("logs"));
+    assertThat(logs)
+        .isNotEmpty()
+        .allSatisfy(
+            log ->
+                assertThat(again.run().path().resolve(first.run().path().relativize(log)))
+                    .hasSameBinaryContentAs(log));
     assertThat(first.command().output()).contains("The cluster is simulated");
     assertThat(first.run().report()).content().containsIgnoringCase("simulated");
+  }
+
+  @Test
+  void shouldPlanNoRealClusterForAGateThatNamesTheRuntime() throws IOException {
+    Path policy =
+        Files.writeString(
+            directory.resolve("policy.yaml"), "guarantees: [{topology: single, faults: [kill]}]");
+    String gate =
+        "gate --dry-run --system=reference --store=%s --policy=%s"
+            .formatted(directory.resolve("store"), policy);
+
+    assertThat(CommandRun.of(gate.split(" ")).output()).contains("real cluster");
+    assertThat(CommandRun.of((gate + " --runtime=simulation").split(" ")).output())
+        .contains("simulated, single")
+        .doesNotContain("real cluster");
   }
 
   @Test

@@ -42,7 +42,6 @@ class SimulationModelIT {
         new TrialOrder(
             1,
             directory.toString(),
-            0,
             List.of(build.classPath()),
             List.of(build.digest()),
             ConformanceDriver.class.getName(),

@@ -213,7 +213,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
 
     private boolean isInTime(String node, String logged, Incident one, Recognizer run) {
       Instant line = Instant.parse(logged.replace(' ', 'T') + NodeKind.LOG_ZONE);
-      long nanos = Instant.parse(run.info().origin().startedAt()).until(line).toNanos();
+      long nanos = run.info().logOrigin().until(line).toNanos();
       long after = NANOSECONDS.toSeconds(one.anomaly().shownNanos() - nanos);
       return traceSeconds == null
           ? after <= 0

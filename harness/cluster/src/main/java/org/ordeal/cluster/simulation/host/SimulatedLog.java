@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.simulation.kernel.Kernel;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.SimulatedThread;
 import org.slf4j.helpers.FormattingTuple;
@@ -22,12 +23,9 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * The log files of one simulated process, named and laid out as Apache RocketMQ's. A line's time is
- * the start of the run plus the virtual time, so that a report finds it.
+ * the virtual time, whatever the clock of its process says, so that a report finds it.
  */
 public final class SimulatedLog implements Closeable {
-
-  /** The system property with the start of the run, in milliseconds since 1970. */
-  public static final String START_MILLIS = "ordeal.simulation.startMillis";
 
   /** The system property with one file for all loggers of a process. */
   public static final String ONE_FILE = "ordeal.simulation.logFile";
@@ -38,7 +36,7 @@ public final class SimulatedLog implements Closeable {
   private static final int BUFFER_CHARACTERS = 1 << 16;
 
   private final SimulatedProcess process;
-  private final long startMillis;
+
   private final Map<String, Path> filesByLogger = new HashMap<>();
   private final Map<Path, StringBuilder> buffers = new HashMap<>();
   private long second = Long.MIN_VALUE;
@@ -46,7 +44,7 @@ public final class SimulatedLog implements Closeable {
 
   private SimulatedLog(SimulatedProcess process) {
     this.process = process;
-    this.startMillis = Long.parseLong(process.properties().getProperty(START_MILLIS, "0"));
+
     process.own(this);
   }
 
@@ -81,7 +79,7 @@ public final class SimulatedLog implements Closeable {
 
   private void write(String logger, Object level, FormattingTuple line) throws IOException {
     SimulatedThread thread = SimulatedThread.caller();
-    long millis = startMillis + thread.kernel().nanos() / 1_000_000;
+    long millis = Kernel.ORIGIN_MILLIS + thread.kernel().nanos() / 1_000_000;
     if (millis / 1_000 != second) {
       second = millis / 1_000;
       stamp = SECONDS.format(Instant.ofEpochSecond(second));

@@ -7,7 +7,6 @@ import java.util.List;
  * One trial for a worker.
  *
  * @param directory where the trial writes; inside, it is always {@link WorkerMain#ROOT}
- * @param startMillis the real start of the run, from which the times in its logs count
  * @param builds the class path of each build that it starts
  * @param buildDigests one for each build; it changes whenever a file of the build does
  * @param driver name of a {@code BiConsumer<String, BiConsumer<String, String>>} on the harness's
@@ -17,7 +16,6 @@ import java.util.List;
 public record TrialOrder(
     long seed,
     String directory,
-    long startMillis,
     List<List<String>> builds,
     List<String> buildDigests,
     String driver,

@@ -85,7 +85,7 @@ public final class WorkerMain {
     Duration before = processorTime();
     Files.deleteIfExists(ROOT);
     Files.createSymbolicLink(ROOT, Path.of(order.directory()));
-    System.setProperty(SimulatedLog.START_MILLIS, Long.toString(order.startMillis()));
+
     order
         .builds()
         .forEach(
