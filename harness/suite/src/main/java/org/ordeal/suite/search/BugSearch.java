@@ -198,6 +198,7 @@ public final class BugSearch implements AutoCloseable {
         return false;
       }
       symptoms = symptoms(number, spec, result, answers::get);
+      symptoms.keySet().removeIf(key -> key.attribution() == null);
     }
     long faults = result.faults().size() - 1L;
     long acknowledged = result.faults().getFirst().acknowledged();
@@ -237,7 +238,10 @@ public final class BugSearch implements AutoCloseable {
         .toList();
   }
 
-  /** Repeats a trial with other seeds on both builds, until each symptom has its answer. */
+  /**
+   * Repeats a trial with other seeds on both builds, until each symptom has its answer. After a
+   * regression it makes no further try, and leaves out the symptoms that would need one.
+   */
   private Map<Symptom, Attribution> compare(
       SearchScenario scenario,
       TryResult first,
@@ -249,10 +253,14 @@ public final class BugSearch implements AutoCloseable {
     List<TryResult> earlier = new ArrayList<>();
     Map<Symptom, Attribution> answers = new HashMap<>();
     for (Symptom symptom : reported(first).stream().map(Occurrence::symptom).toList()) {
+      boolean worse =
+          answers.containsValue(Attribution.REGRESSION)
+              || answers.containsValue(Attribution.LARGER);
       Attribution answer;
       while ((answer =
                   comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom), 0))
               == Attribution.NEEDS_TRIALS
+          && !worse
           && budget.hasTime()) {
         if (comparison.nextTurn(Samples.of(own, symptom), Samples.of(earlier, symptom))
             == BuildRole.BASELINE) {
@@ -261,7 +269,9 @@ public final class BugSearch implements AutoCloseable {
           own.add(sample(request.build(), scenario, own.size()));
         }
       }
-      answers.put(symptom, answer);
+      if (!worse || answer != Attribution.NEEDS_TRIALS) {
+        answers.put(symptom, answer);
+      }
     }
     return answers;
   }

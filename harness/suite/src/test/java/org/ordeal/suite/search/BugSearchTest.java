@@ -63,6 +63,7 @@ class BugSearchTest {
   private final List<RunSpec> made = new CopyOnWriteArrayList<>();
   private final Interruption interruption = new Interruption();
   private BiPredicate<String, RunSpec> loses = (_, run) -> hasBug(run);
+  private List<Occurrence> besideTheLoss = List.of();
   private @Nullable BuildName baseline;
   private Shard shard = new Shard(1, 1);
 
@@ -122,7 +123,12 @@ class BugSearchTest {
         List.of(
             FaultTrials.of(RunScenario.ANY_FAULT, 100, Optional.empty()),
             FaultTrials.of("kill", 0, Optional.empty())),
-        loses.test(system, run) ? List.of(new Occurrence(LOST, 1, "1 is lost.")) : List.of());
+        loses.test(system, run)
+            ? Stream.concat(
+                    Stream.of(new Occurrence(LOST, 1, "1 is lost.")),
+                    besideTheLoss.stream().filter(_ -> id.number() % 3 == 0))
+                .toList()
+            : List.of());
   }
 
   private BugSearch open() {
@@ -143,6 +149,21 @@ class BugSearchTest {
     try (Stream<Path> all = Files.walk(store)) {
       return all.filter(path -> path.endsWith("run")).toList();
     }
+  }
+
+  @Test
+  void shouldSpendNoTryOnARareSymptomBesideARegression() throws Exception {
+    baseline = OLD;
+    loses = (system, run) -> system.equals(FORK.system()) && hasBug(run);
+    var rare = new Symptom(RunScenario.ANY_FAULT, "divergence", "", LossPlace.NONE, Harm.VIOLATION);
+    besideTheLoss = List.of(new Occurrence(rare, 1, "Replicas differ."));
+
+    SearchProgress state = search(2, false);
+
+    assertThat(state.rows())
+        .singleElement()
+        .returns(Attribution.REGRESSION, row -> row.key().attribution());
+    assertThat(made).hasSizeLessThan(20);
   }
 
   @Test
