@@ -88,7 +88,8 @@ record FailOvers(
     boolean out =
         fault.traits().has(Trait.SILENCES)
             || fault.nodes().stream()
-                .noneMatch(node -> timeline.roles().hit(node, healing).role() == NodeRole.LEADER);
+                .noneMatch(
+                    node -> timeline.roles().hitByFault(node, healing).role() == NodeRole.LEADER);
     return out
         && healing - fault.startNanos() >= (late ? 2 : 1) * due
         && timeline.roles().takeOvers().stream()

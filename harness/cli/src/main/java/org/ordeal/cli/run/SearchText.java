@@ -119,7 +119,7 @@ final class SearchText {
     }
     if (!results.missingShards().isEmpty()) {
       lines.add(
-          "These shards have no results: %s."
+          "These shards are missing, or did not finish: %s."
               .formatted(Joiner.on(", ").join(results.missingShards())));
     }
     lines.add(effort(state));

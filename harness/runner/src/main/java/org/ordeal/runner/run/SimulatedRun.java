@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.ordeal.cluster.simulation.worker.TrialEnd;
@@ -55,20 +56,30 @@ final class SimulatedRun {
     }
     progress.detail(end.statistics());
     List<String> doubts = new ArrayList<>(end.doubts());
-    if (twice && !repeats(run, facts)) {
-      doubts.add("The same seed gave another history when it was simulated again.");
+    if (twice) {
+      doubtOfRepetition(run, facts).ifPresent(doubts::add);
     }
     amendEvidence(run, doubts);
     return true;
   }
 
-  private boolean repeats(RunDirectory run, RunFacts facts)
+  private Optional<String> doubtOfRepetition(RunDirectory run, RunFacts facts)
       throws IOException, InterruptedException {
     RunDirectory again = new RunDirectory(Files.createTempDirectory(run.path(), "again"));
     try {
       again.write(run.info());
-      return simulate(again, facts, (_, _) -> {}).finished()
-          && Files.mismatch(run.history(), again.history()) < 0;
+      TrialEnd end = simulate(again, facts, (_, _) -> {});
+      if (!end.finished()) {
+        return Optional.of(
+            "The same seed broke off when it was simulated again. "
+                + String.join(" ", end.doubts()));
+      }
+      long position = Files.mismatch(run.history(), again.history());
+      return position < 0
+          ? Optional.empty()
+          : Optional.of(
+              "The same seed gave another history from byte %d on, when it was simulated again."
+                  .formatted(position));
     } finally {
       FileTree.discard(again.path());
     }

@@ -139,7 +139,8 @@ final class FaultDraw {
    * and none.
    */
   private List<String> aimedFaults() {
-    return focus.method().isEmpty()
+    // No thread can be stopped in a class initializer.
+    return focus.method().filter(one -> !one.name().equals("<clinit>")).isEmpty()
         ? List.of()
         : random.pick(List.of(IN_METHOD, focus.faults(), List.of()));
   }

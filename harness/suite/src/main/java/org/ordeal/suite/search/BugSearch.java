@@ -141,6 +141,11 @@ public final class BugSearch implements AutoCloseable {
   public void run(SearchBudget budget, SearchListener listener) throws InterruptedException {
     var _ = new Campaign<Boolean>(testbed).run(_ -> jobs(budget, listener));
     testbed.stopIfAsked();
+    synchronized (this) {
+      if (uncompared.isEmpty() && state.effort().acknowledged() > 0) {
+        Documents.save(directory().resolve(SearchSubject.FILE), subject.asFinished());
+      }
+    }
   }
 
   private synchronized List<Job<Boolean>> jobs(SearchBudget budget, SearchListener listener) {

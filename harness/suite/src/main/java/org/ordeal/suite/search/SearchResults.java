@@ -21,7 +21,7 @@ import org.ordeal.suite.ledger.ResultScan;
  * What one search has found, or all its shards together. Immutable.
  *
  * @param state its witnesses have absolute directories
- * @param missingShards the numbers of those that a merge did not find
+ * @param missingShards the numbers of those that a merge did not find, or found unfinished
  */
 public record SearchResults(
     SearchSubject subject, SearchProgress state, List<Integer> missingShards) {
@@ -70,20 +70,32 @@ public record SearchResults(
 
   /** Of two copies of a shard, the one that got further counts. */
   private static SearchResults sum(SearchSubject subject, List<Path> directories) {
-    Map<Integer, SearchProgress> shards = new TreeMap<>();
+    Map<Integer, Path> shards = new TreeMap<>();
     for (Path one : directories) {
       shards.merge(
           subjectIn(one).shard().number(),
-          Documents.read(one.resolve(ResultScan.SEARCH), SearchProgress.class).locatedIn(one),
-          BinaryOperator.maxBy(Comparator.comparingInt(state -> state.effort().trials())));
+          one,
+          BinaryOperator.maxBy(
+              Comparator.comparingInt((Path copy) -> stateIn(copy).effort().trials())
+                  .thenComparing(copy -> subjectIn(copy).finished())));
     }
     return new SearchResults(
         subject,
-        shards.values().stream().reduce(SearchProgress.NEW, SearchProgress::merged),
+        shards.values().stream()
+            .map(SearchResults::stateIn)
+            .reduce(SearchProgress.NEW, SearchProgress::merged),
         IntStream.rangeClosed(1, subject.shard().of())
             .boxed()
-            .filter(number -> !shards.containsKey(number))
+            .filter(
+                number ->
+                    Stream.ofNullable(shards.get(number))
+                        .noneMatch(one -> subjectIn(one).finished()))
             .toList());
+  }
+
+  private static SearchProgress stateIn(Path directory) {
+    return Documents.read(directory.resolve(ResultScan.SEARCH), SearchProgress.class)
+        .locatedIn(directory);
   }
 
   private static SearchSubject subjectIn(Path directory) {

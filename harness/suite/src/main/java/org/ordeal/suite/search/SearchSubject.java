@@ -10,8 +10,11 @@ import org.ordeal.suite.draw.TrialSpace;
  *
  * @param search equal for all shards of one command
  * @param changedSwitches those that changed code reads, by name
+ * @param finished whether the last call has judged messages, and has ended with every symptom
+ *     compared
  */
-public record SearchSubject(String search, Shard shard, List<String> changedSwitches) {
+public record SearchSubject(
+    String search, Shard shard, List<String> changedSwitches, boolean finished) {
   static final String FILE = "subject.json";
 
   public SearchSubject {
@@ -19,6 +22,11 @@ public record SearchSubject(String search, Shard shard, List<String> changedSwit
   }
 
   public static SearchSubject of(SearchRequest request, TrialSpace space) {
-    return new SearchSubject(request.commonId(), request.shard(), space.unsetSwitches(Set.of()));
+    return new SearchSubject(
+        request.commonId(), request.shard(), space.unsetSwitches(Set.of()), false);
+  }
+
+  SearchSubject asFinished() {
+    return new SearchSubject(search, shard, changedSwitches, true);
   }
 }

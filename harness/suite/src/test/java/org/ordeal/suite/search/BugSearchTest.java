@@ -134,7 +134,8 @@ class BugSearchTest {
   private BugSearch open() {
     var request = new SearchRequest(FORK, baseline, 1, SpaceLimits.NONE, shard, "harness");
     Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(3, 8_192);
-    var subject = new SearchSubject(request.commonId(), shard, List.of("useABSLock", "neverSet"));
+    var subject =
+        new SearchSubject(request.commonId(), shard, List.of("useABSLock", "neverSet"), false);
     return new BugSearch(request, subject, BugSearchTest::trial, testbed, store, this::make);
   }
 
@@ -172,12 +173,15 @@ class BugSearchTest {
     var _ = search(12, false);
     assertThat(SearchResults.merged(List.of(store)).missingShards()).containsExactly(2);
     shard = new Shard(2, 2);
+    open().close(); // as a killed call leaves it
+    assertThat(SearchResults.merged(List.of(store)).missingShards()).containsExactly(2);
     var _ = search(12, true);
 
     SearchResults merged = SearchResults.merged(List.of(store, store));
 
     assertThat(merged.state().verdict()).isEqualTo(Verdict.FAIL);
     assertThat(merged.state().effort().trials()).isEqualTo(12);
+    assertThat(merged.missingShards()).isEmpty();
     assertThat(merged.unsetSwitches()).containsExactly("neverSet");
     SymptomRow row = Iterables.getOnlyElement(merged.state().rows());
     assertThat(row.trials()).isEqualTo(4);
@@ -331,7 +335,7 @@ class BugSearchTest {
     try (BugSearch search =
         new BugSearch(
             request,
-            new SearchSubject("", shard, List.of()),
+            new SearchSubject("", shard, List.of(), false),
             BugSearchTest::trial,
             testbed,
             store,
