@@ -30,14 +30,6 @@ public abstract class ThreadFault extends ProcessFault {
   /** Name of the attribute that says in which method the thread must be. */
   public static final String WITHIN = "in";
 
-  /**
-   * Name of the attribute that keeps a fault at its place when a trial is repeated with other
-   * seeds.
-   */
-  public static final String PLACE = "place";
-
-  public static final int MAX_PLACE = 999;
-
   private static final String ANYWHERE = "any";
   private static final long WAIT_NANOS = 8_000_000_000L;
 
@@ -80,13 +72,7 @@ public abstract class ThreadFault extends ProcessFault {
             ANYWHERE,
             null,
             null,
-            List.of()),
-        Attribute.number(
-            PLACE,
-            "number that picks the place in the code; with 0, the seed picks it",
-            0,
-            0,
-            MAX_PLACE));
+            List.of()));
     this.effect = effect;
   }
 
@@ -118,11 +104,9 @@ public abstract class ThreadFault extends ProcessFault {
     @Override
     protected void activate() throws FaultException, InterruptedException {
       String method = String.valueOf(attributes().get(WITHIN));
-      long place = Attribute.longValue(attributes(), PLACE);
       for (TargetNode node : hit) {
         ThreadTrap trap =
-            node.trapThread(
-                effect, method.equals(ANYWHERE) ? "" : method, place == 0 ? request.seed() : place);
+            node.trapThread(effect, method.equals(ANYWHERE) ? "" : method, request.seed());
         traps.add(trap);
         long deadline = environment.nanos() + WAIT_NANOS;
         while (trap.caught().isEmpty() && environment.nanos() < deadline) {

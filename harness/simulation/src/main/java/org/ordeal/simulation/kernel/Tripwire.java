@@ -1,11 +1,9 @@
 package org.ordeal.simulation.kernel;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +45,9 @@ public final class Tripwire {
   private final TripEffect effect;
   private final String within;
   private final String withinClass;
-  private final long seed;
+  private final Dice dice;
   private final long startNanos;
-
-  private final Set<String> places = new TreeSet<>();
-
+  private final List<String> places = new ArrayList<>();
   private @Nullable String chosen;
   private @Nullable String tripped;
   private boolean removed;
@@ -69,7 +65,7 @@ public final class Tripwire {
     this.effect = effect;
     this.within = within;
     this.withinClass = within.substring(0, Math.max(0, within.lastIndexOf('.')));
-    this.seed = seed;
+    this.dice = new Dice(seed, "tripwire");
     this.startNanos = SimulatedThread.caller().kernel.nanos();
     process.tripwire = this;
   }
@@ -108,15 +104,13 @@ public final class Tripwire {
     String place = String.join(" < ", frames.stream().limit(FRAMES).map(Tripwire::text).toList());
     long waitedNanos = thread.kernel.nanos() - startNanos;
     if (waitedNanos < SURVEY_NANOS) {
-      places.add(place);
+      if (!places.contains(place)) {
+        places.add(place);
+      }
       return;
     }
     if (chosen == null) {
-      // A place that only some trials pass changes the choice only if it wins.
-      chosen =
-          places.stream()
-              .min(Comparator.comparingLong(one -> new Dice(seed, one).any()))
-              .orElse(place);
+      chosen = places.isEmpty() ? place : places.get((int) dice.below(places.size()));
     }
     if (place.equals(chosen) || waitedNanos >= PATIENCE_NANOS) {
       trip(thread, place);

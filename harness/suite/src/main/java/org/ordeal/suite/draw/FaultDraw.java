@@ -255,8 +255,6 @@ final class FaultDraw {
     for (Attribute attribute : fault.attributes()) {
       if (attribute.name().equals(ClockFault.OFFSET)) {
         drawn.put(attribute.name(), random.pick(CLOCK_JUMPS_MILLIS));
-      } else if (attribute.name().equals(ThreadFault.PLACE)) {
-        drawn.put(ThreadFault.PLACE, random.between(1, ThreadFault.MAX_PLACE));
       } else if (fault instanceof ThreadFault && focus.method().isPresent()) {
         drawn.put(ThreadFault.WITHIN, focus.method().get().shortName());
       } else if (varied && random.nextBoolean()) {

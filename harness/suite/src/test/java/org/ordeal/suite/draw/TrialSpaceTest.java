@@ -141,7 +141,7 @@ class TrialSpaceTest {
         .filteredOn(run -> String.valueOf(run.load().shape().features()).contains(feature))
         .hasSizeBetween(18, 29);
     assertThat(trials)
-        .filteredOn(run -> faults(run).anyMatch(fault -> fault.contains("@in=Service.run@place=")))
+        .filteredOn(run -> faults(run).anyMatch(fault -> fault.endsWith("@in=Service.run")))
         .hasSizeGreaterThan(3);
   }
 
