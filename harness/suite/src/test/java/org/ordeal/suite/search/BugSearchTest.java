@@ -3,7 +3,6 @@ package org.ordeal.suite.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,7 +182,8 @@ class BugSearchTest {
     assertThat(merged.state().effort().trials()).isEqualTo(12);
     assertThat(merged.missingShards()).isEmpty();
     assertThat(merged.unsetSwitches()).containsExactly("neverSet");
-    SymptomRow row = Iterables.getOnlyElement(merged.state().rows());
+    assertThat(merged.state().rows()).hasSize(1);
+    SymptomRow row = merged.state().rows().getFirst();
     assertThat(row.trials()).isEqualTo(4);
     assertThat(row.shrunk()).isTrue();
     assertThat(Path.of(row.witness().directory())).isAbsolute().isDirectory();

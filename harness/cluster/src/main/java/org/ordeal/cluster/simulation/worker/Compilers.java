@@ -1,19 +1,19 @@
 package org.ordeal.cluster.simulation.worker;
 
+import com.google.common.collect.ImmutableList;
 import java.time.Duration;
-import java.util.List;
 
 /** The just-in-time compilers of a worker. They change its speed, and never a history. */
 enum Compilers {
   /** C1 alone: the first trial takes half the time. */
-  QUICK(List.of("-XX:TieredStopAtLevel=1")),
+  QUICK(ImmutableList.of("-XX:TieredStopAtLevel=1")),
 
   /**
    * C2 too: later trials take about half the time. A cluster has thousands of warm methods and no
    * hot one, so deep inlining would only cost.
    */
   THOROUGH(
-      List.of(
+      ImmutableList.of(
           "-XX:MaxInlineLevel=6",
           "-XX:FreqInlineSize=100",
           "-XX:InlineSmallCode=800",
@@ -25,9 +25,9 @@ enum Compilers {
   /** By then, the quick code has lost about as much as a change to the thorough one costs. */
   private static final Duration LONG_WORK = Duration.ofMinutes(2);
 
-  final List<String> options;
+  final ImmutableList<String> options;
 
-  Compilers(List<String> options) {
+  Compilers(ImmutableList<String> options) {
     this.options = options;
   }
 
