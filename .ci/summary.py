@@ -34,7 +34,7 @@ def closes_gate(outcome, name, why):
 def reason(element):
     # Surefire has the reason as a message or, with the exception's class before it, as text.
     said = (element.get("message") or element.text or "").removeprefix("org.opentest4j.TestAbortedException:")
-    return " ".join(said.split())[:500] or "no reason given"
+    return " ".join(said.split("\n\tat ")[0].split())[:500] or "no reason given"
 
 
 since, tiers = map(int, sys.argv[1:])
@@ -51,7 +51,9 @@ for report in sorted(glob.glob("**/target/*-reports/TEST-*.xml", recursive=True)
         tests[tier(report)] += 1
         for outcome, words in OUTCOMES.items():
             for found in case.findall(outcome)[:1]:
-                line = f"[ci] {words} {name}.{case.get('name')}: {reason(found)}"
+                # The tests of a class are skipped for one reason, which is said once.
+                test = name if outcome == "skipped" else f"{name}.{case.get('name')}"
+                line = f"[ci] {words} {test}: {reason(found)}"
                 lines.append((closes_gate(outcome, name, reason(found)), line))
 
 if tests:
@@ -59,6 +61,6 @@ if tests:
     for name, taken in seconds.most_common(20):
         print(f"[ci] {taken:6.0f} s  {name}")
     print("[ci] tests: " + ", ".join(f"{name} {count}" for name, count in tests.items()))
-for _, line in sorted(lines):
+for _, line in sorted(set(lines)):
     print(line)
 sys.exit(1 if len(tests) < tiers or any(closes for closes, _ in lines) else 0)
