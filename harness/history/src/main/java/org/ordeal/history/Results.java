@@ -179,12 +179,11 @@ public record Results(
   }
 
   /**
-   * Returns whether the run failed only because of a known defect that acknowledges too early. Such
-   * a system fails every run, so that the failure says nothing about the faults of this one.
+   * Returns whether the run failed only because the system acknowledges too early. Such a system
+   * fails every run, so that the failure says nothing about the faults of this one.
    */
-  public boolean failedOnlyByKnownExposure() {
-    return !failures.isEmpty()
-        && failures.stream().allMatch(one -> one.known() != null && one.isEarlyAcknowledgement());
+  public boolean failedOnlyByExposure() {
+    return !failures.isEmpty() && failures.stream().allMatch(Failure::isEarlyAcknowledgement);
   }
 
   private Results with(int code, List<Failure> described) {

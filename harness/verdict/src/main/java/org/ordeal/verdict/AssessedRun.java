@@ -114,9 +114,7 @@ final class AssessedRun {
     Assessment ofFiles = assess();
     assessment = ofFiles.withFirst(damage.apply(ofFiles));
     // Some systems acknowledge early in every run, which says nothing about a fault.
-    var harmful =
-        assessment.failures().stream()
-            .filter(one -> one.known() == null || !one.isEarlyAcknowledgement());
+    var harmful = assessment.failures().stream().filter(one -> !RoundSpan.isUnsynced(one));
     proven = seen.proofs.proven(harmful.toList(), seen.accounts.violations(), this::canProve);
   }
 
@@ -209,7 +207,8 @@ final class AssessedRun {
   private boolean canProve(long faultNanos) {
     Assessment own =
         assessment.during(
-            rounds.stream().filter(one -> one.contains(faultNanos)).findFirst().orElseThrow());
+            rounds.stream().filter(one -> one.contains(faultNanos)).findFirst().orElseThrow(),
+            rounds);
     Predicate<Incident> explained =
         one -> one.fault() != null && one.anomaly().explanation() != null;
     return own.gaps().stream()
@@ -241,7 +240,7 @@ final class AssessedRun {
   List<Results> rounds() {
     return rounds.stream()
         .limit(evidence.rounds().size())
-        .map(round -> describe(assessment.during(round), round, proven))
+        .map(round -> describe(assessment.during(round, rounds), round, proven))
         .toList();
   }
 

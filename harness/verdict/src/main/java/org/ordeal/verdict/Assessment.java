@@ -37,10 +37,10 @@ public record Assessment(List<Failure> failures, List<Gap> gaps) {
   }
 
   /** Returns the part of one round. A loss that no read has dated leaves the other rounds open. */
-  Assessment during(RoundSpan round) {
+  Assessment during(RoundSpan round, List<RoundSpan> all) {
     Stream<Gap> undated =
         failures.stream()
-            .filter(one -> !round.has(one) && round.mayHave(one))
+            .filter(one -> !round.has(one, all) && round.mayHave(one))
             .limit(1)
             .map(
                 _ ->
@@ -49,7 +49,8 @@ public record Assessment(List<Failure> failures, List<Gap> gaps) {
                         "It is not known which fault took the messages that are gone in the end."));
     Stream<Gap> own = gaps.stream().filter(gap -> gap.overlaps(round.fromNanos(), round.toNanos()));
     return new Assessment(
-        failures.stream().filter(round::has).toList(), Stream.concat(own, undated).toList());
+        failures.stream().filter(one -> round.has(one, all)).toList(),
+        Stream.concat(own, undated).toList());
   }
 
   /** Returns the gaps as results have them. */

@@ -8,6 +8,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.model.run.RunEvidence;
 
 /**
@@ -42,15 +43,39 @@ record RoundSpan(long fromNanos, long toNanos, int firstFault, List<FaultRecord>
   }
 
   /**
-   * Returns whether a failure names a fault of the round, or showed in it. A known defect that
-   * leaves all messages unsynced belongs only to the rounds whose faults can take them.
+   * Returns whether a failure belongs to the round. A broker that acknowledges before it syncs does
+   * so in every round. That belongs to the rounds whose faults can take such messages, or else to
+   * the last round that shows it.
+   *
+   * @param all the rounds of the run
    */
-  boolean has(Failure failure) {
-    if (failure.known() != null
-        && failure.kind().equals(Optional.of(AnomalyKind.NOT_DURABLE))
-        && faults.stream().noneMatch(fault -> fault.traits().dropsUnsynced())) {
-      return false;
+  boolean has(Failure failure, List<RoundSpan> all) {
+    if (!isUnsynced(failure)) {
+      return shows(failure);
     }
+    List<RoundSpan> showing = all.stream().filter(round -> round.shows(failure)).toList();
+    return shows(failure)
+        && (showing.stream().anyMatch(RoundSpan::dropsUnsynced)
+            ? dropsUnsynced()
+            : equals(showing.getLast()));
+  }
+
+  /**
+   * Returns whether a broker acknowledged before it synced, and needed no fault for that. An
+   * acknowledgement in spite of a failed sync needs its fault.
+   */
+  static boolean isUnsynced(Failure failure) {
+    return failure.kind().equals(Optional.of(AnomalyKind.NOT_DURABLE))
+        && failure.evidence().incidents().stream()
+            .noneMatch(one -> one.anomaly().details().observed() == ObservedState.SYNC_FAILED);
+  }
+
+  private boolean dropsUnsynced() {
+    return faults.stream().anyMatch(fault -> fault.traits().dropsUnsynced());
+  }
+
+  /** Returns whether a failure names a fault of the round, or showed in it. */
+  private boolean shows(Failure failure) {
     List<Long> named = failure.evidence().faultNanos();
     List<Incident> all = failure.evidence().incidents();
     return named.stream().anyMatch(this::contains)

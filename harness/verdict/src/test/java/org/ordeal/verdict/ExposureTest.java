@@ -127,7 +127,7 @@ class ExposureTest {
     Results results = judge(run(Topology.SINGLE, Flush.SYNC, log), verdict);
     assertThat(results.obligations().count(ObligationState.VIOLATED))
         .isEqualTo(verdict == Verdict.FAIL ? 1 : 0);
-    assertThat(results.failedOnlyByKnownExposure()).isFalse();
+    assertThat(results.failedOnlyByExposure()).isEqualTo(verdict == Verdict.FAIL);
   }
 
   @ParameterizedTest
@@ -208,7 +208,7 @@ class ExposureTest {
     assertThat(results.exposure().times())
         .extracting(TimeToDurable::exposed)
         .containsExactly(235L, 627L);
-    assertThat(results.failedOnlyByKnownExposure()).isFalse();
+    assertThat(results.failedOnlyByExposure()).isFalse();
   }
 
   @ParameterizedTest

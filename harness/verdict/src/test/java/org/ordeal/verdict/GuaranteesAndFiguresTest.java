@@ -149,7 +149,7 @@ class GuaranteesAndFiguresTest {
             new RoundSpan(11, Long.MAX_VALUE, 0, List.of()));
     Gap gap = new Gap(InconclusiveReason.Kind.HARNESS, "");
     Function<Assessment, Stream<Verdict>> each =
-        run -> rounds.stream().map(round -> run.during(round).verdict());
+        run -> rounds.stream().map(round -> run.during(round, rounds).verdict());
     assertThat(each.apply(new Assessment(List.of(), List.of(gap)))).containsOnly(Verdict.UNKNOWN);
     assertThat(each.apply(new Assessment(List.of(), List.of(gap.during(0, 5)))))
         .containsExactly(Verdict.UNKNOWN, Verdict.PASS);

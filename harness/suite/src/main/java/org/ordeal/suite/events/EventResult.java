@@ -224,13 +224,13 @@ public record EventResult(
         report);
   }
 
-  /** A known defect that needs no fault fails only the events that can make it do harm. */
+  /** An early acknowledgement needs no fault, but fails the events that make it do harm. */
   private static boolean failsWithoutFault(Results round) {
     return !round.failures().isEmpty()
         && round.failures().stream()
             .allMatch(
                 one ->
-                    one.known() == null
+                    !one.isEarlyAcknowledgement()
                         && !one.evidence().patterns().isEmpty()
                         && one.evidence().faultNanos().isEmpty());
   }
