@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
@@ -39,8 +41,8 @@ public final class Campaign<R> {
   /** Orders results so that a failure which every run has hides nothing else. */
   private static final Comparator<Results> BY_HARM =
       Comparator.comparing(Results::verdict)
-          .thenComparing(run -> !run.failedOnlyByKnownExposure())
-          .thenComparing(run -> run.failedOnlyByKnownExposure() && !run.inconclusive().isEmpty());
+          .thenComparing(run -> !run.failedOnlyByExposure())
+          .thenComparing(run -> run.failedOnlyByExposure() && !run.inconclusive().isEmpty());
 
   private final Testbed testbed;
 
@@ -62,6 +64,10 @@ public final class Campaign<R> {
 
     JobState(Job<R> job) {
       this.job = job;
+    }
+
+    boolean isSimulated() {
+      return job.footprint() == Footprint.PROCESSOR;
     }
   }
 
@@ -100,10 +106,12 @@ public final class Campaign<R> {
   public List<R> run(Function<List<R>, List<Job<R>>> wanted) throws InterruptedException {
     // Ctrl-C interrupts the thread of a job, and the caller must still be able to write files.
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      CompletionService<Integer> ended = new ExecutorCompletionService<>(threads);
-      int used = start(wanted, 0, ended);
-      while (used > 0) {
-        used = start(wanted, used - ended.take().get(), ended);
+      CompletionService<Footprint> ended = new ExecutorCompletionService<>(threads);
+      List<Footprint> running = new ArrayList<>();
+      start(wanted, running, ended);
+      while (!running.isEmpty()) {
+        running.remove(ended.take().get());
+        start(wanted, running, ended);
       }
     } catch (ExecutionException failed) {
       Throwable cause = Objects.requireNonNull(failed.getCause());
@@ -115,13 +123,14 @@ public final class Campaign<R> {
   }
 
   /**
-   * Starts jobs in their order for as long as the next one fits beside those that run.
+   * Starts jobs for as long as the next one fits beside those that run.
    *
-   * @param running the sum of their {@link Testbed#weight weights}
-   * @return that sum afterwards
+   * @param running takes the footprints of the jobs that are started
    */
-  private synchronized int start(
-      Function<List<R>, List<Job<R>>> wanted, int running, CompletionService<Integer> ended)
+  private synchronized void start(
+      Function<List<R>, List<Job<R>>> wanted,
+      List<Footprint> running,
+      CompletionService<Footprint> ended)
       throws InterruptedException {
     List<JobState> open =
         wanted.apply(List.copyOf(results)).stream()
@@ -132,23 +141,40 @@ public final class Campaign<R> {
             .filter(state -> !state.taken)
             .distinct()
             .toList();
-    int used = running;
-    while (!open.isEmpty()) {
-      int weight = testbed.weight(open.getFirst().job.footprint());
-      if (used + weight > testbed.weight(Footprint.MACHINE)) {
-        break;
-      }
+    for (var next = next(open, running); next.isPresent(); next = next(open, running)) {
       testbed.stopIfAsked();
-      ended.submit(take(open, weight));
-      used += weight;
+      ended.submit(take(next.get(), open));
+      running.add(next.get().job.footprint());
       open = open.stream().filter(state -> !state.taken).toList();
     }
-    return used;
   }
 
-  /** Takes the first job, and those that share its cluster. The work returns its weight. */
-  private Callable<Integer> take(List<JobState> open, int weight) {
-    JobState first = open.getFirst();
+  /**
+   * Returns the job to start now. Real jobs keep their order, and so do simulated runs. Where both
+   * can go on side by side, the real jobs go first, since they take much longer.
+   */
+  private Optional<JobState> next(List<JobState> open, List<Footprint> running) {
+    Optional<JobState> next = open.stream().findFirst();
+    if (testbed.capacity().simulatedBeside(1) > 0) {
+      Optional<JobState> real = open.stream().filter(state -> !state.isSimulated()).findFirst();
+      Optional<JobState> simulated = open.stream().filter(JobState::isSimulated).findFirst();
+      // Only if no cluster runs are processors kept free until the next real job fits.
+      next =
+          running.contains(Footprint.CLUSTER)
+              ? real.filter(state -> fits(state, running)).or(() -> simulated)
+              : real.or(() -> simulated);
+    }
+    return next.filter(state -> fits(state, running));
+  }
+
+  private boolean fits(JobState state, List<Footprint> running) {
+    return testbed
+        .capacity()
+        .holds(Stream.concat(running.stream(), Stream.of(state.job.footprint())).toList());
+  }
+
+  /** Takes a job, and those that share its cluster. The work returns its footprint. */
+  private Callable<Footprint> take(JobState first, List<JobState> open) {
     List<JobState> batch =
         open.stream()
             .filter(other -> other == first || shareCluster(first.job, other.job))
@@ -163,7 +189,7 @@ public final class Campaign<R> {
     }
     return () -> {
       finish(batch, execute(batch.stream().map(state -> state.job).toList()));
-      return weight;
+      return first.job.footprint();
     };
   }
 
@@ -263,7 +289,7 @@ public final class Campaign<R> {
   private boolean isAnswered(RunPlan plan, Results run) {
     return plan.request().faults().pace() == Pace.PLANNED
         && run.verdict() == Verdict.FAIL
-        && !run.failedOnlyByKnownExposure();
+        && !run.failedOnlyByExposure();
   }
 
   /** Stores the results of a batch, and reopens the jobs that its cluster did not get to. */

@@ -8,7 +8,7 @@ public enum Footprint {
   PROCESSOR,
   /** The processors and the memory of one cluster. */
   CLUSTER,
-  /** All of it: a run that measures speed. */
+  /** All of it: a run that measures speed, or an exploration of crash images. */
   MACHINE;
 
   public static Footprint of(RunSpec run) {

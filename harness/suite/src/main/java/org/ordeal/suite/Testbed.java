@@ -14,7 +14,6 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
-import org.ordeal.cluster.simulation.worker.WorkerPool;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.Note;
@@ -63,8 +62,7 @@ public class Testbed {
   private final Map<String, SystemUnderTest> instrumented = new ConcurrentHashMap<>();
   private Progress progress;
   private List<Note> notes = List.of();
-  private int clusters = 1;
-  private int processors = 1;
+  private Capacity capacity = Capacity.SERIAL;
 
   /** Creates a testbed that prints only the verdicts of rounds. */
   public Testbed(Consumer<String> output, Interruption interruption) {
@@ -79,32 +77,15 @@ public class Testbed {
     return this;
   }
 
-  /**
-   * Runs one cluster at a time for each 3 processors and 4 GiB of free memory, at most four; and
-   * one simulated run for each processor and 2 GiB.
-   */
+  /** Runs as many jobs side by side as a machine has the {@link Capacity} for. */
   public Testbed sideBySide(int processors, long freeMebibytes) {
-    this.processors = Math.clamp(freeMebibytes / WorkerPool.MEBIBYTES, 1, processors);
-    clusters = Math.clamp(Math.min(processors / 3, freeMebibytes / 4096), 1, 4);
+    capacity = new Capacity(processors, freeMebibytes);
     // The counters of several runs cannot share one line.
-    return clusters == 1 ? this : showing(Progress.onlyVerdicts(output));
+    return capacity.atOnce(Footprint.CLUSTER) == 1 ? this : showing(Progress.onlyVerdicts(output));
   }
 
-  /**
-   * Returns the share of this machine that a job takes, in units of which the machine has a whole
-   * number.
-   */
-  int weight(Footprint footprint) {
-    return processors * clusters / atOnce(footprint);
-  }
-
-  /** Returns the number of jobs of one size that run side by side. */
-  public int atOnce(Footprint footprint) {
-    return switch (footprint) {
-      case PROCESSOR -> processors;
-      case CLUSTER -> clusters;
-      case MACHINE -> 1;
-    };
+  public Capacity capacity() {
+    return capacity;
   }
 
   /** Makes no simulated run twice, for a caller that compares histories itself. */

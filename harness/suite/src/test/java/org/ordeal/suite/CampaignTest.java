@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -126,6 +127,30 @@ class CampaignTest {
 
     assertThat(allStarted.getPhase()).isEqualTo(4 / together);
     assertThat(most).hasValueLessThanOrEqualTo(together);
+  }
+
+  @Test
+  @Timeout(60)
+  void shouldStartARealClusterFirstAndSimulateBesideIt() throws Exception {
+    CountDownLatch simulated = new CountDownLatch(3);
+    CountDownLatch real = new CountDownLatch(1);
+    Job.Interruptible<Verdict> simulation =
+        () -> {
+          real.await();
+          simulated.countDown();
+          return PASS;
+        };
+    Job.Interruptible<Verdict> cluster =
+        () -> {
+          real.countDown();
+          simulated.await();
+          return FAIL;
+        };
+    List<Job<Verdict>> jobs = new ArrayList<>();
+    IntStream.range(0, 3)
+        .forEach(i -> jobs.add(new Job<>(i, "", "", Footprint.PROCESSOR, simulation)));
+    jobs.add(new Job<>(3, "", "", Footprint.CLUSTER, cluster));
+    assertThat(campaign(PASS).run(jobs)).containsExactlyInAnyOrder(PASS, PASS, PASS, FAIL);
   }
 
   @Test

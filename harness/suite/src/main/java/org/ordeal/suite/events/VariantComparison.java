@@ -148,7 +148,8 @@ public final class VariantComparison {
       long begun = System.nanoTime();
       List<Job<Object>> jobs = new ArrayList<>();
       int batch =
-          Math.clamp(testbed.atOnce(Footprint.PROCESSOR) / variants.size(), 1, wanted - done);
+          Math.clamp(
+              testbed.capacity().atOnce(Footprint.PROCESSOR) / variants.size(), 1, wanted - done);
       for (int seed = done; seed < done + batch; seed++) {
         for (ClusterVariant variant : variants) {
           RunSpec real = forEvents(variant);

@@ -3,6 +3,8 @@ package org.ordeal.suite.release;
 import java.util.List;
 import org.ordeal.gate.TryRequest;
 import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.suite.Capacity;
+import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.trial.Scenario;
 
@@ -40,12 +42,20 @@ record MissingTry(BuildGate gate, TryRequest request) {
 
   /** Returns the rough minutes of some tries on a machine. */
   static long minutes(List<MissingTry> tries, Testbed testbed) {
-    double seconds =
-        tries.stream()
-            .map(MissingTry::scenario)
-            .mapToDouble(
-                one -> (double) one.expectedTime().toSeconds() / testbed.atOnce(one.footprint()))
-            .sum();
-    return (long) Math.ceil(seconds / 60);
+    Capacity capacity = testbed.capacity();
+    double real = seconds(tries, Footprint.CLUSTER) / capacity.atOnce(Footprint.CLUSTER);
+    double beside = real * capacity.simulatedBeside(capacity.atOnce(Footprint.CLUSTER));
+    double simulated =
+        Math.max(0, seconds(tries, Footprint.PROCESSOR) - beside)
+            / capacity.atOnce(Footprint.PROCESSOR);
+    return (long) Math.ceil((real + simulated + seconds(tries, Footprint.MACHINE)) / 60);
+  }
+
+  private static double seconds(List<MissingTry> tries, Footprint footprint) {
+    return tries.stream()
+        .map(MissingTry::scenario)
+        .filter(one -> one.footprint() == footprint)
+        .mapToDouble(one -> one.expectedTime().toSeconds())
+        .sum();
   }
 }

@@ -100,9 +100,10 @@ public record ImageScenario(Configuration configuration, long images) implements
     return true;
   }
 
+  /** The search for images has a limit of time, and uses every processor. */
   @Override
   public Footprint footprint() {
-    return Footprint.CLUSTER;
+    return Footprint.MACHINE;
   }
 
   @Override

@@ -88,7 +88,8 @@ public final class WorkerPool implements AutoCloseable {
                     / busiest.accumulateAndGet(
                         PROCESSORS - processors.availablePermits(), Math::max)));
     for (SimulationWorker warm = idle.poll(); warm != null; warm = idle.poll()) {
-      if (warm.compilers() == compilers && warm.accepts(order)) {
+      // A further processor lowers the average, which is no reason to give up thorough code.
+      if (warm.compilers().compareTo(compilers) >= 0 && warm.accepts(order)) {
         return warm;
       }
       warm.end();
