@@ -290,7 +290,7 @@ final class RowText {
     for (Finding finding : symptoms.stream().limit(SHOWN).map(List::getFirst).toList()) {
       if (finding.standing() == Standing.BROKEN || finding.standing() == Standing.RARE) {
         Path directory = Path.of(finding.witness().directory());
-        advice.addAll(DefectLabels.of(directory, finding.symptom()));
+        advice.addAll(DefectLabels.of(directory, finding.first()));
         if (finding.standing() == Standing.RARE && Files.exists(directory.resolve(SpecFile.NAME))) {
           advice.add("Repeat it: ordeal run --spec " + ShellWords.quoted(directory.toString()));
         }

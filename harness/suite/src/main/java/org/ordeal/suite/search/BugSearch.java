@@ -159,7 +159,7 @@ public final class BugSearch implements AutoCloseable {
         .findFirst()
         .ifPresent(row -> jobs.add(job("shrink", shrinkJobs, () -> shrink(row.key(), budget))));
     openTrials(budget)
-        .limit(testbed.atOnce(Footprint.PROCESSOR) * 2L)
+        .limit(testbed.capacity().atOnce(Footprint.PROCESSOR) * 2L)
         .forEach(number -> jobs.add(job("trial", number, () -> trial(number, budget, listener))));
     return jobs;
   }
@@ -228,7 +228,7 @@ public final class BugSearch implements AutoCloseable {
     Map<SymptomKey, SymptomWitness> symptoms = new LinkedHashMap<>();
     String run = result.id().directory();
     for (Occurrence one : reported(result)) {
-      List<String> known = DefectLabels.of(directory().resolve(run), one.symptom());
+      List<String> known = DefectLabels.of(directory().resolve(run), one);
       symptoms.put(
           new SymptomKey(
               spec.cluster().topology(), one.symptom(), answer.apply(one.symptom()), known),
