@@ -1,5 +1,6 @@
 package org.ordeal.model.store;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
@@ -254,6 +256,14 @@ public record RunDirectory(Path path) {
         .brokers()
         .forEach(one -> logs.put(one.host(), durabilityLog(one.host())));
     return logs;
+  }
+
+  /** Deletes the brokers' stores, which are most of a run's bytes and no part of its evidence. */
+  public void discardStores() {
+    File[] nodes = file("nodes").toFile().listFiles();
+    Stream.ofNullable(nodes)
+        .flatMap(Stream::of)
+        .forEach(node -> FileTree.discard(node.toPath().resolve("store")));
   }
 
   /** Writes the {@link Seal}. After that, only reports may be written and nodes' files pruned. */

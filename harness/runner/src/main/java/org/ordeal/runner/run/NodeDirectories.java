@@ -7,6 +7,7 @@ import org.ordeal.cluster.runtime.ServerDirectory;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.PrivateDirectory;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
@@ -50,6 +51,8 @@ final class NodeDirectories implements AutoCloseable {
     try {
       for (PlannedNode node : plan.spec().members()) {
         new ClusterSecurity(plan.spec()).erase(working().node(node.name()));
+        // Each killed broker leaves a copy of RocksDB's library there.
+        FileTree.discard(working().node(node.name()).resolve("tmp"));
       }
       directory.publish("nodes");
     } catch (IOException left) {

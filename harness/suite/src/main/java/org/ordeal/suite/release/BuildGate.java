@@ -42,6 +42,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.RunFormat;
 import org.ordeal.model.store.Seal;
@@ -407,6 +408,20 @@ final class BuildGate {
       end(ledger, entry, result);
       (candidate ? candidateTries : baselineTries).add(result);
     }
+    if (result.state() == TryState.COMPLETE) {
+      discardLargeFiles(wanted.build(), result);
+    }
     return result;
+  }
+
+  /** Keeps the files of the nodes only where somebody may have to look for a cause in them. */
+  private static void discardLargeFiles(BuildRole role, TryResult result) {
+    RunDirectory run = new RunDirectory(Path.of(result.id().directory()));
+    if (role == BuildRole.BASELINE) {
+      FileTree.discard(run.file("nodes"));
+    } else if (result.occurrences().stream()
+        .allMatch(one -> one.symptom().harm() == Harm.BEHAVIOUR)) {
+      run.discardStores();
+    }
   }
 }

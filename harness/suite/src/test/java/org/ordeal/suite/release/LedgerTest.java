@@ -144,6 +144,22 @@ class LedgerTest {
   }
 
   @Test
+  void shouldKeepTheBrokersStoresOnlyOfATryThatFailed() throws Exception {
+    List<Path> nodes = new CopyOnWriteArrayList<>();
+    beforeSeal =
+        run -> {
+          nodes.add(run.resolve("nodes/n0"));
+          Documents.saveText(run.resolve("nodes/n0/store/checkpoint"), "");
+          Documents.saveText(run.resolve("nodes/n0/console.log"), "");
+        };
+    complete(setup(), scratch, LOSING, SOUND);
+    assertThat(nodes)
+        .extracting(node -> Files.exists(node.resolve("store")))
+        .containsExactly(true, false);
+    assertThat(nodes).allMatch(node -> Files.exists(node.resolve("console.log")));
+  }
+
+  @Test
   void shouldOpenAfterItsTriesAndMakeNoneAgain() throws Exception {
     assertThat(complete(setup(), scratch, SOUND).open()).isTrue();
     assertThat(seeds).hasSize(2).doesNotHaveDuplicates();
