@@ -98,7 +98,8 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
         "The scoring was interrupted. The same command continues.",
         () -> {
           try {
-            ForkBuild build = ForkBuild.of(set.forks(), jars);
+            // A search aims at all changed code, so a build for users has no fork that is off.
+            ForkBuild build = ForkBuild.of(target == null ? set.forks() : forks, jars);
             if (target == null) {
               build.writeTo(dist(), List.of());
               return score(set.release(), forks, console);

@@ -35,6 +35,7 @@ public final class FirstPolicy {
 
   private final String system;
   private final SystemTraits traits;
+  private final boolean hasBaseline;
   private final List<String> lines = new ArrayList<>();
 
   private FirstPolicy(String system) {
@@ -46,8 +47,9 @@ public final class FirstPolicy {
         traits.lineage() == Lineage.APACHE && !Scope.names("rocketmq", system)
             ? Systems.resolve(system, _ -> {}).release()
             : "";
+    hasBaseline = !release.isEmpty();
     lines.add(
-        release.isEmpty()
+        !hasBaseline
             ? "# baseline: rocketmq:VERSION  # Your last release. Without one, every failure closes the gate."
             : "baseline: rocketmq:%s  # Failures that it has too are reported, and leave the gate open."
                 .formatted(release));
@@ -78,6 +80,7 @@ public final class FirstPolicy {
     policy.addTransitions(topologies, only == null);
 
     policy.addSingleBroker(only == null);
+    policy.addSearch(only);
     return policy.text();
   }
 
@@ -105,6 +108,7 @@ public final class FirstPolicy {
         "transitions:  # Delayed messages, transactions and consumer groups, through restarts and fail-overs.");
     policy.rule("name: features, stage: 2");
     policy.addSingleBroker(false);
+    policy.addSearch(cluster.topology());
     return policy.text();
   }
 
@@ -157,7 +161,8 @@ public final class FirstPolicy {
             .withNodes(3)
             .withProperties(Map.of("inSyncReplicas", "3", "totalReplicas", "3")))) {
       rule(
-          "name: acks-sync-master, workload: acknowledgements, topology: sync-master, nodes: 3, properties: {inSyncReplicas: 3, totalReplicas: 3}");
+          "name: acks-sync-master, workload: acknowledgements, topology: sync-master, nodes: 3, properties: {inSyncReplicas: 3, totalReplicas: 3}"
+              + (simulates() ? ", runtime: [simulation, process]" : ""));
     }
     // A busy log is synced whenever four pages are full. A quiet log needs over 20 s for them.
     Configuration lazy = new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of());
@@ -167,6 +172,11 @@ public final class FirstPolicy {
           "name: recovery-point, topology: single, flush: async, rate: 1, clients: 1, faults: [slow-syncs], exposure: %ds"
               .formatted(interval * 3 / 2));
     }
+  }
+
+  private boolean simulates() {
+    return Testbed.canSimulate(
+        RunSpec.of("durability").withSystem(system).withCluster(cluster(Topology.SINGLE)));
   }
 
   private boolean hasRocksDb() {
@@ -203,7 +213,16 @@ public final class FirstPolicy {
     }
     lines.add("controls:  # A loss that must be seen, or the power losses above are too weak.");
     rule(
-        "name: loss-by-disk, stage: 2, topology: single, flush: async, faults: ['power-loss:all']");
+        "name: loss-by-disk, stage: 2, topology: single, flush: async, faults: ['power-loss:all@setup=durable']");
+  }
+
+  /** Only a baseline tells which of the failures of random trials are news. */
+  private void addSearch(@Nullable Topology only) {
+    if (simulates()) {
+      lines.add(
+          "%ssearches: [{name: search, stage: 2, %strials: 12}]  # Random trials, aimed at what differs from the baseline."
+              .formatted(hasBaseline ? "" : "# ", only == null ? "" : "topology: " + only + ", "));
+    }
   }
 
   /** Throws {@link ImpossibleException} if a system cannot have a cluster. */

@@ -1,5 +1,6 @@
 package org.ordeal.suite.policy;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,8 +47,15 @@ final class GuaranteePlanner {
   /** Most trials of one fault on one cluster. */
   private static final int TRIALS_OF_A_RUN = 10;
 
-  private static final Set<String> BASIC_FAULTS =
-      Set.of("partition", "kill", "power-loss", "power-loss:all");
+  /** A real cluster gets the first fault of each list that the rule has. */
+  private static final List<List<String>> BASIC_FAULTS =
+      List.of(List.of("partition"), List.of("kill"), List.of("power-loss:all", "power-loss"));
+
+  /**
+   * Operations a second of a rule that names a class of faults. Each fault waits for the messages
+   * that it needs, so a higher rate would mostly cost processor time.
+   */
+  private static final int WIDE_RATE = 40;
 
   /** The fault of a run that measures exposure: syncs as slow as those of a hard disk. */
   private static final String SLOW_DISKS = "slow-fsync:all@latency_ms=30";
@@ -122,6 +130,8 @@ final class GuaranteePlanner {
           plain
               .withRate(Objects.requireNonNullElse(plain.load().rate(), rate))
               .withClients(Objects.requireNonNullElse(plain.load().clients(), 1));
+    } else if (scope.namesFaultClass() && rule.limits().isEmpty()) {
+      plain = plain.withRate(Objects.requireNonNullElse(plain.load().rate(), WIDE_RATE));
     }
     return scope.entry().flag("keeps").orElse(false)
         ? plain.withRequirement(Requirement.KEEPS)
@@ -238,8 +248,7 @@ final class GuaranteePlanner {
     real.removeAll(simulated);
     boolean allOnce = real.isEmpty();
     if (context.realClusters().add(cluster.topology())) {
-      List<RequiredFault> basic =
-          simulated.stream().filter(fault -> BASIC_FAULTS.contains(fault.toString())).toList();
+      List<RequiredFault> basic = basicFaults(simulated);
       real.addAll(basic.isEmpty() && real.isEmpty() ? List.of(simulated.getFirst()) : basic);
       real.sort(Comparator.comparingInt(faults::indexOf));
     }
@@ -264,6 +273,14 @@ final class GuaranteePlanner {
           new PlannedTries(
               together, times, least, GuaranteePlanner::isReal, rule.limits().needBaseline()));
     }
+  }
+
+  private static List<RequiredFault> basicFaults(List<RequiredFault> all) {
+    Map<String, RequiredFault> byName = Maps.uniqueIndex(all, RequiredFault::toString);
+    return BASIC_FAULTS.stream()
+        .flatMap(alike -> alike.stream().filter(byName::containsKey).limit(1))
+        .map(byName::get)
+        .toList();
   }
 
   private void planSimulated(RequiredFault fault) {

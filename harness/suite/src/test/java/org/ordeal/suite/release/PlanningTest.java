@@ -126,9 +126,21 @@ class PlanningTest {
     assertThat(tries)
         .filteredOn(one -> one.contains("real cluster"))
         .satisfiesExactly(
-            faults ->
-                assertThat(faults).endsWith("under partition, kill, power-loss, power-loss:all"),
+            faults -> assertThat(faults).endsWith("under partition, kill, power-loss:all"),
             holds -> assertThat(holds).endsWith("table of acknowledgements"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "faults: [any-crash] | 40",
+        "faults: [any-crash], rate: 300 | 300",
+        "faults: [kill] |",
+        "faults: [any-crash], unavailability: 15s |"
+      })
+  void shouldLightenTheLoadOnlyOfAClassOfFaults(String keys, @Nullable Integer rate) {
+    assertThat(runs(GateSetup.rule(keys)).getFirst().load().rate()).isEqualTo(rate);
   }
 
   @Test
