@@ -1,5 +1,6 @@
 package org.ordeal.gate;
 
+import java.util.List;
 import org.apache.commons.statistics.distribution.HypergeometricDistribution;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -13,8 +14,9 @@ import org.ordeal.gate.TryRequest.BuildRole;
  *
  * @param symptoms the number of different symptoms that the candidate has shown in the whole gate
  * @param repetition of the tries; those on real processes take minutes, so fewer are made
+ * @param precedents see {@link #knowing}
  */
-public record BuildComparison(int symptoms, Repetition repetition) {
+public record BuildComparison(int symptoms, Repetition repetition, Samples precedents) {
 
   /** Nominal probability that chance alone closes a gate. */
   private static final double BUDGET = 0.03;
@@ -28,6 +30,9 @@ public record BuildComparison(int symptoms, Repetition repetition) {
   /** The same for tries that are not simulated. */
   private static final int REAL_RARE_ONE_IN = 4;
 
+  /** A symptom with a precedent is inherited after one hit in so many tries; one less if real. */
+  private static final int FAMILIAR_ONE_IN = 3;
+
   /** A symptom is common if the baseline shows it in at least one of so many tries. */
   private static final int COMMON_ONE_IN = 3;
 
@@ -39,12 +44,45 @@ public record BuildComparison(int symptoms, Repetition repetition) {
 
   private static final int MIN_LARGE = 5;
 
+  /** Makes a comparison that knows no precedent. */
+  public BuildComparison(int symptoms, Repetition repetition) {
+    this(symptoms, repetition, new Samples(List.of()));
+  }
+
+  /**
+   * Returns the comparison for one symptom. One defect shows under many faults, and seldom under
+   * most. So a symptom that the baseline has under another fault needs fewer tries, until it
+   * recurs. The loss of a plain message gets all its tries.
+   *
+   * @param baseline its tries of all kinds
+   */
+  public BuildComparison knowing(Symptom symptom, String cluster, List<TryResult> baseline) {
+    List<Long> amounts =
+        baseline.stream()
+            .filter(one -> one.id().cluster().equals(cluster) && symptom.harm() != Harm.PLAIN_LOSS)
+            .flatMap(one -> one.occurrences().stream())
+            .filter(one -> one.symptom().under(symptom.fault()).equals(symptom))
+            .map(Occurrence::amount)
+            .toList();
+    return new BuildComparison(symptoms, repetition, new Samples(amounts));
+  }
+
+  private boolean isFamiliar(Samples candidate) {
+    return candidate.hits() == 1 && covers(precedents, candidate);
+  }
+
   /**
    * Attributes a symptom that the candidate has shown.
    *
    * @param quietShorterTries tries of a shorter kind, in which the candidate did not show it again
    */
   public Attribution attribute(Samples candidate, Samples baseline, int quietShorterTries) {
+    if (baseline.hits() == 0 && isFamiliar(candidate)) {
+      int oneIn = isSimulated() ? FAMILIAR_ONE_IN : FAMILIAR_ONE_IN - 1;
+      return candidate.size() + quietShorterTries >= oneIn
+          ? Attribution.INHERITED
+          : Attribution.NEEDS_TRIALS;
+    }
     Attribution byFrequency = byFrequency(candidate, baseline, quietShorterTries);
     if (byFrequency == Attribution.REGRESSION || baseline.hits() == 0) {
       return byFrequency;
@@ -81,7 +119,7 @@ public record BuildComparison(int symptoms, Repetition repetition) {
       return Attribution.INHERITED;
     }
     int oneIn = isSimulated() ? RARE_ONE_IN : REAL_RARE_ONE_IN;
-    boolean rare = candidate.sinceFirstHit() + quietShorterTries >= oneIn * candidate.hits();
+    boolean rare = candidate.size() + quietShorterTries >= oneIn * candidate.hits();
     boolean exhausted = rare || candidate.size() >= MAX_CANDIDATE_TRIES;
     if (!exhausted || baseline.size() < wantedOfBaseline(candidate)) {
       return Attribution.NEEDS_TRIALS;
@@ -95,6 +133,9 @@ public record BuildComparison(int symptoms, Repetition repetition) {
    * the candidate may show another rare symptom.
    */
   public BuildRole nextTurn(Samples candidate, Samples baseline) {
+    if (baseline.size() > 0 && baseline.hits() == 0 && isFamiliar(candidate)) {
+      return BuildRole.CANDIDATE;
+    }
     boolean begins = isSimulated() && baseline.hits() == 0 && baseline.size() < RARE_ONE_IN;
     return begins || baseline.size() < wantedOfBaseline(candidate)
         ? BuildRole.BASELINE

@@ -46,6 +46,10 @@ final class BuildTries {
     return all;
   }
 
+  List<TryResult> undamaged() {
+    return all.stream().filter(one -> one.state() != TryState.DAMAGED).toList();
+  }
+
   List<TryResult> withReplays(String kind) {
     return byKind.getOrDefault(kind, List.of());
   }

@@ -57,6 +57,10 @@ final class Experiment {
     return new BuildComparison(symptoms, plan.kind(kind).repetition());
   }
 
+  private String cluster(String kind) {
+    return candidate.withReplays(kind).getFirst().id().cluster();
+  }
+
   /**
    * Examines a symptom. If a real cluster has shown it, and the simulation shows it too, then the
    * model is right about it, and the much faster simulated tries decide.
@@ -77,7 +81,10 @@ final class Experiment {
     if (BuildComparison.covers(Samples.of(candidate.of(simulated), symptom), real.candidate)) {
       Inquiry modelled = examine(simulated, symptom);
       // A new symptom that is rare in the model may be frequent on real clusters.
-      return modelled.attribution == Attribution.TOO_RARE
+      boolean rare =
+          modelled.attribution == Attribution.TOO_RARE
+              || (modelled.attribution == Attribution.INHERITED && modelled.baseline.hits() == 0);
+      return rare
           ? real
           : new Inquiry(modelled.attribution, real.candidate, real.baseline, modelled.next);
     }
@@ -95,8 +102,13 @@ final class Experiment {
     Samples earlier = Samples.of(baseline.of(kind), symptom);
     String shorter = plan.kind(kind).shorter().get(symptom.fault());
     Samples alone = Samples.of(shorter == null ? List.of() : candidate.of(shorter), symptom);
+    // A symptom that has recurred in a shorter try needs all its tries.
+    BuildComparison comparison =
+        alone.hits() > 0
+            ? comparison(kind)
+            : comparison(kind).knowing(symptom, cluster(kind), baseline.undamaged());
     Attribution attribution =
-        comparison(kind).attribute(own, earlier, alone.hits() > 0 ? 0 : alone.size());
+        comparison.attribute(own, earlier, alone.hits() > 0 ? 0 : alone.size());
     if (attribution == Attribution.TOO_RARE
         && isNewKindOfLoss(kind, symptom)
         && earlier.size() < TRIES_FOR_A_FIRST_LOSS) {
@@ -125,12 +137,12 @@ final class Experiment {
       }
     }
     return new Inquiry(
-        attribution, own, earlier, next(comparison(kind).nextTurn(own, earlier), kind, symptom));
+        attribution, own, earlier, next(comparison.nextTurn(own, earlier), kind, symptom));
   }
 
   /** Returns whether a plain message was lost in a cluster in which the baseline never lost one. */
   boolean isNewKindOfLoss(String kind, Symptom symptom) {
-    String cluster = candidate.withReplays(kind).getFirst().id().cluster();
+    String cluster = cluster(kind);
     return symptom.harm() == Harm.PLAIN_LOSS
         && baseline.all().stream()
             .filter(one -> one.id().cluster().equals(cluster))

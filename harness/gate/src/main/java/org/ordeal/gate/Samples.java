@@ -43,9 +43,4 @@ public record Samples(List<Long> amounts) {
   Samples above(double limit) {
     return new Samples(amounts.stream().map(amount -> amount > limit ? amount : 0).toList());
   }
-
-  /** Returns the number of tries from the first that shows the symptom on. */
-  int sinceFirstHit() {
-    return (int) amounts.stream().dropWhile(amount -> amount == 0).count();
-  }
 }

@@ -11,4 +11,8 @@ package org.ordeal.gate;
 public record Symptom(String fault, String anomaly, String detail, LossPlace place, Harm harm) {
 
   public static final String NO_FAULT = "none";
+
+  Symptom under(String other) {
+    return new Symptom(other, anomaly, detail, place, harm);
+  }
 }

@@ -25,6 +25,8 @@ class BuildComparisonTest {
   /** Each kind has a defect that always shows, a common one, an occasional one and a rare one. */
   private static final double[] RATES = {1, 0.5, 0.1, 0.02};
 
+  private static final Occurrence FAMILIAR = FakeGate.shown("familiar", Harm.VIOLATION, 1);
+
   private static long noisy(double median, Random random) {
     return Math.round(median * Math.exp(0.7 * random.nextGaussian()));
   }
@@ -35,6 +37,9 @@ class BuildComparisonTest {
       if (random.nextDouble() < rate) {
         shown.add(FakeGate.shown("rate " + rate, Harm.PLAIN_LOSS, noisy(40, random)));
       }
+    }
+    if (kind.equals("kind 5")) {
+      shown.add(FAMILIAR);
     }
     return shown;
   }
@@ -98,6 +103,43 @@ class BuildComparisonTest {
 
     assertThat(closedShare("a new symptom at the rate " + rate, 20, repetition, worse))
         .isGreaterThanOrEqualTo(power);
+  }
+
+  /** Both builds have the symptom in the kind 5, and only the worse one in the kind 3. */
+  @ParameterizedTest
+  @CsvSource({"EXACT, 1.0, 1.0", "EXACT, 0.5, 0.5", "TIMED, 1.0, 1.0", "TIMED, 0.5, 0.15"})
+  void shouldFindASymptomThatTheBaselineHasInOtherTrials(
+      Repetition repetition, double rate, double power) {
+    FakeBuild worse =
+        (kind, random) -> {
+          List<Occurrence> shown = inherited(kind, random);
+          if (kind.equals("kind 3") && random.nextDouble() < rate) {
+            shown.add(FAMILIAR);
+          }
+          return shown;
+        };
+    assertThat(closedShare("a familiar symptom at the rate " + rate, 20, repetition, worse))
+        .isGreaterThanOrEqualTo(power);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "VIOLATION, dledger sync, 2, INHERITED",
+    "VIOLATION, dledger sync, 20, NEEDS_TRIALS",
+    "VIOLATION, single sync, 2, NEEDS_TRIALS",
+    "PLAIN_LOSS, dledger sync, 2, NEEDS_TRIALS"
+  })
+  void shouldTakeOnlyALikeSymptomOfALikeClusterAsAPrecedent(
+      Harm harm, String cluster, long amount, Attribution answer) {
+    Occurrence earlier = FakeGate.shown("skipped", harm, 1);
+    FakeGate gate =
+        new FakeGate(1).rule("other", Repetition.EXACT, 1).stored((_, _) -> List.of(earlier), 1);
+    BuildComparison comparison =
+        new BuildComparison(1, Repetition.EXACT)
+            .knowing(earlier.symptom().under("pause"), cluster, gate.baseline);
+    assertThat(
+            comparison.attribute(new Samples(List.of(amount, 0L, 0L)), new Samples(List.of(0L)), 0))
+        .isEqualTo(answer);
   }
 
   @ParameterizedTest

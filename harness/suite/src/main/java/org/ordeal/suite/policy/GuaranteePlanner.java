@@ -165,14 +165,7 @@ final class GuaranteePlanner {
         && !table
         && !cluster.simulated()
         && context.tables().add(cluster)) {
-      RunSpec holds =
-          RunSpec.of(HoldTrial.NAME)
-              .withCluster(cluster.withProxies(0))
-              .withMustTest(run.mustTest());
-      add(
-          HoldTrial.NAME,
-          PlannedTries.one(
-              RunScenario.of(holds.withFaults(SpecFile.defaults().faults()), List.of())));
+      planTable();
     }
     if (table && !rule.limits().exposureMillis().isEmpty()) {
       // A hold prolongs the exposure, so a steady load must measure it.
@@ -193,6 +186,29 @@ final class GuaranteePlanner {
         rows,
         faults,
         scope.files(context).map(LikeCluster::caveats).orElse(List.of()));
+  }
+
+  /**
+   * Plans the table of acknowledgements. On a real cluster a slow answer can look like one that has
+   * waited, so a simulated table decides the cells in which two builds differ.
+   */
+  private void planTable() {
+    RunSpec holds =
+        RunSpec.of(HoldTrial.NAME)
+            .withCluster(cluster.withProxies(0))
+            .withMustTest(run.mustTest())
+            .withFaults(SpecFile.defaults().faults());
+    add(
+        HoldTrial.NAME,
+        new PlannedTries(
+            RunScenario.of(holds, List.of()), 1, Minimums.ONE, GuaranteePlanner::isReal, false));
+    if (context.baseline() != null && scope.runtimes().isEmpty() && context.canSimulate(holds)) {
+      RunSpec simulated = holds.withCluster(holds.cluster().withRuntime(Servers.SIMULATION));
+      add(
+          HoldTrial.NAME,
+          new PlannedTries(
+              RunScenario.of(simulated, List.of()), 1, Minimums.ONE, one -> !isReal(one), false));
+    }
   }
 
   private void add(String fault, PlannedTries planned) {

@@ -216,8 +216,13 @@ final class BuildGate {
    */
   private void remember(StoredTry stored, TryResult result) {
     Listed listed = stored.listed();
-    Path store = realStore();
-    if (result.state() == TryState.DAMAGED || !stored.directory().startsWith(store)) {
+    Path store = real(request.places().store());
+    // Several stores may share the tries of a baseline by a link.
+    boolean writable =
+        stored.directory().startsWith(store)
+            || (listed != null
+                && stored.directory().startsWith(real(store.resolve(ResultScan.BASELINE))));
+    if (result.state() == TryState.DAMAGED || !writable) {
       return;
     }
     if (listed == null) {
@@ -250,12 +255,11 @@ final class BuildGate {
             new TryEnd(StoredTry.sealOf(directory), environment.harness().get(), portable)));
   }
 
-  private Path realStore() {
-    Path store = request.places().store();
+  private static Path real(Path directory) {
     try {
-      return store.toRealPath();
+      return directory.toRealPath();
     } catch (IOException absent) {
-      return store.toAbsolutePath().normalize();
+      return directory.toAbsolutePath().normalize();
     }
   }
 

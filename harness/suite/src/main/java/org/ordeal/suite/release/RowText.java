@@ -268,7 +268,10 @@ final class RowText {
               finding.standing() == Standing.BROKEN
                   ? "; the baseline has never lost or changed a plain message in such a cluster"
                   : "; %s: too rare to attribute".formatted(baseline);
-          case INHERITED -> finding.symptom().harm() == Harm.RISK ? "" : "; " + baseline;
+          case INHERITED ->
+              finding.symptom().harm() == Harm.RISK
+                  ? ""
+                  : "; " + (earlier.hits() > 0 ? baseline : "the baseline in other trials");
         };
   }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -67,6 +68,10 @@ public final class BugSearch implements AutoCloseable {
   // Guarded by this.
   private SearchProgress state;
   private final Set<Integer> begun = new HashSet<>();
+
+  /** The first try of the baseline in this call for each cluster and symptom. */
+  private final Map<List<Object>, TryResult> precedents = new ConcurrentHashMap<>();
+
   private final Map<Integer, Map<SymptomKey, SymptomWitness>> uncompared = new TreeMap<>();
 
   /** Counts those that have ended, so that only one runs at a time. */
@@ -251,7 +256,7 @@ public final class BugSearch implements AutoCloseable {
       SearchScenario scenario,
       TryResult first,
       BuildName baseline,
-      BuildComparison comparison,
+      BuildComparison ofTrial,
       SearchBudget budget)
       throws InterruptedException {
     List<TryResult> own = new ArrayList<>(List.of(first));
@@ -261,6 +266,8 @@ public final class BugSearch implements AutoCloseable {
       boolean worse =
           answers.containsValue(Attribution.REGRESSION)
               || answers.containsValue(Attribution.LARGER);
+      BuildComparison comparison =
+          ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values()));
       Attribution answer;
       while ((answer =
                   comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom), 0))
@@ -269,7 +276,11 @@ public final class BugSearch implements AutoCloseable {
           && budget.hasTime()) {
         if (comparison.nextTurn(Samples.of(own, symptom), Samples.of(earlier, symptom))
             == BuildRole.BASELINE) {
-          earlier.add(sample(baseline, scenario, earlier.size()));
+          TryResult made = sample(baseline, scenario, earlier.size());
+          earlier.add(made);
+          made.occurrences()
+              .forEach(
+                  one -> precedents.putIfAbsent(List.of(scenario.cluster(), one.symptom()), made));
         } else {
           own.add(sample(request.build(), scenario, own.size()));
         }
