@@ -5,7 +5,8 @@
 #
 #   harmless   twenty builds of 5.5.1 with a harmless change each, against 5.5.1; every fourth has one
 #              endless loop for each processor beside it. The gate should open.
-#   forks      each fork with a bug that the gate has caught before, against 5.5.1. It should close.
+#   forks      each fork with a bug that the gate has caught before, against 5.5.1, under the rule that
+#              caught it. It should close. RULES=REGEX selects the forks by that rule.
 #   releases   5.3.3 with controllers and 5.5.0 against 5.5.1, and 5.5.1 without a baseline should close it.
 #              The reference should open it.
 #
@@ -59,10 +60,10 @@ gate() ( # name, quiet or busy, expected outcome, system, options of --init and 
     tee -a "$out/series.tsv"
 )
 
-fork() { # file of the set, name, quiet or busy, expected outcome
+fork() { # file of the set, name, quiet or busy, expected outcome, options of --run
   if has_line "$2"; then return; fi
   "$root/ordeal" dev detect "$1" "$2" --build "$out/$2/dist" >/dev/null
-  gate "$2" "$3" "$4" "dist:$out/$2/dist"
+  gate "$2" "$3" "$4" "dist:$out/$2/dist" "${@:5}"
   rm -r "${out:?}/$2/dist"
 }
 
@@ -77,9 +78,9 @@ for one in "${series[@]}"; do
       ;;
     forks)
       for file in "$root"/benchmarks/forks/*.yaml; do
-        mapfile -t names < <(awk '$2 == "name:" { name = $3 } $1 == "caughtBy:" { print name }' "$file")
-        for name in "${names[@]}"; do
-          fork "$file" "$name" quiet closed
+        mapfile -t caught < <(awk -v rules="^(${RULES:-.*})$" '$2 == "name:" { name = $3 } $1 == "caughtBy:" && $2 ~ rules { print name, $2 }' "$file")
+        for pair in "${caught[@]}"; do
+          fork "$file" "${pair% *}" quiet closed --only "${pair#* }"
         done
       done
       ;;
