@@ -3,7 +3,6 @@ package org.ordeal.suite.policy;
 import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,8 +35,8 @@ import org.ordeal.workloads.ApplicationWorkload;
 
 /**
  * Derives the tries of a guarantee. Each fault that the simulation can inject gets simulated tries
- * of its own. One real cluster takes all other faults, and one of each basic fault, so that a wrong
- * model cannot open the gate. For one use.
+ * of its own. One real cluster takes all other faults. Each basic fault gets a real cluster too, so
+ * that a wrong model cannot open the gate. For one use.
  */
 final class GuaranteePlanner {
 
@@ -47,7 +46,7 @@ final class GuaranteePlanner {
   /** Most trials of one fault on one cluster. */
   private static final int TRIALS_OF_A_RUN = 10;
 
-  /** A real cluster gets the first fault of each list that the rule has. */
+  /** The first fault of each list that the rule has gets a real cluster. */
   private static final List<List<String>> BASIC_FAULTS =
       List.of(List.of("partition"), List.of("kill"), List.of("power-loss:all", "power-loss"));
 
@@ -262,32 +261,52 @@ final class GuaranteePlanner {
             .toList();
     List<RequiredFault> real = new ArrayList<>(faults);
     real.removeAll(simulated);
-    boolean allOnce = real.isEmpty();
+    List<RequiredFault> twins = List.of();
     if (context.realClusters().add(cluster.topology())) {
       List<RequiredFault> basic = basicFaults(simulated);
-      real.addAll(basic.isEmpty() && real.isEmpty() ? List.of(simulated.getFirst()) : basic);
-      real.sort(Comparator.comparingInt(faults::indexOf));
+      twins = basic.isEmpty() && real.isEmpty() ? List.of(simulated.getFirst()) : basic;
     }
     for (RequiredFault fault : simulated) {
-      if (!real.contains(fault) || wide().tries() > 1 || wide().trials() > 1) {
+      if (!twins.contains(fault) || wide().tries() > 1 || wide().trials() > 1) {
         planSimulated(fault);
       }
+      if (twins.contains(fault)) {
+        planTwin(fault);
+      }
     }
-    if (real.isEmpty()) {
-      return;
+    if (!real.isEmpty()) {
+      planTogether(real);
     }
+  }
+
+  /**
+   * Plans a real cluster for one fault that can be simulated. After an earlier fault, its damage
+   * would give symptoms that no simulated try has, and that only minutes of real tries can compare.
+   */
+  private void planTwin(RequiredFault fault) {
+    add(
+        fault.toString(),
+        new PlannedTries(
+            scenario(run, List.of(fault), 1),
+            1,
+            Minimums.ONE,
+            GuaranteePlanner::isReal,
+            rule.limits().needBaseline()));
+  }
+
+  private void planTogether(List<RequiredFault> real) {
     long times =
-        allOnce
-            ? 1
-            : perTry(
-                rule.least(), Math.clamp(Timetable.MAX_ROUNDS / real.size(), 1, TRIALS_OF_A_RUN));
+        perTry(rule.least(), Math.clamp(Timetable.MAX_ROUNDS / real.size(), 1, TRIALS_OF_A_RUN));
     RunScenario together = scenario(run, real, times);
     for (RequiredFault fault : real) {
-      Minimums least = simulated.contains(fault) ? Minimums.ONE : withPending(rule.least(), fault);
       add(
           fault.toString(),
           new PlannedTries(
-              together, times, least, GuaranteePlanner::isReal, rule.limits().needBaseline()));
+              together,
+              times,
+              withPending(rule.least(), fault),
+              GuaranteePlanner::isReal,
+              rule.limits().needBaseline()));
     }
   }
 

@@ -116,7 +116,7 @@ class PlanningTest {
   }
 
   @Test
-  void shouldSimulateEachFaultAndKeepOneRealClusterWithTheBasicOnes() {
+  void shouldSimulateEachFaultAndGiveEachBasicOneARealCluster() {
     List<String> tries =
         simulating(GateSetup.rule(SURVIVES)).testing(APACHE).decide(store).json().lacking().stream()
             .map(LackingTry::description)
@@ -126,7 +126,9 @@ class PlanningTest {
     assertThat(tries)
         .filteredOn(one -> one.contains("real cluster"))
         .satisfiesExactly(
-            faults -> assertThat(faults).endsWith("under partition, kill, power-loss:all"),
+            first -> assertThat(first).endsWith("under partition"),
+            second -> assertThat(second).endsWith("under kill"),
+            third -> assertThat(third).endsWith("under power-loss:all"),
             holds -> assertThat(holds).endsWith("table of acknowledgements"));
   }
 
