@@ -28,6 +28,7 @@ import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.application.ClientLibrary.Popped;
 import org.ordeal.workloads.application.ClientLibrary.Received;
+import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.WholeMessage;
@@ -303,11 +304,10 @@ public final class Consumers implements AutoCloseable {
       offset = Objects.equals(now, master) ? offset : 0;
       master = now;
       try {
-        for (MessageExt message :
-            environment
-                .wire()
-                .pull(Objects.requireNonNull(master), queue, offset, 32, 3_000)
-                .messages()) {
+        BrokerWire.Pulled pulled =
+            environment.wire().pull(Objects.requireNonNull(master), queue, offset, 32, 3_000);
+        offset = Math.max(offset, pulled.min()); // The first ones may have expired.
+        for (MessageExt message : pulled.messages()) {
           String value = WholeMessage.read(message);
           String topic = message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC);
           // That of a pop names the group's retry topic.

@@ -4,6 +4,7 @@ import static org.ordeal.history.typed.Op.TransactionDecision.ROLLBACK;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
@@ -14,6 +15,7 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.LogOperations;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -37,7 +39,8 @@ import org.ordeal.history.typed.Sighting;
  * <ul>
  *   <li>{@code early-delivery}: a read that returned the message was complete before the send's
  *       invocation plus the delay (less {@link #EARLY_TOLERANCE}, for clocks in milliseconds);
- *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
+ *   <li>{@code unexpected}: nobody sent the message to the queue in which it is, nor to its topic
+ *       in another group of brokers;
  *   <li>{@code recalled-visible}: it came although it was recalled in the first half of its delay;
  *   <li>{@code never-delivered}: acknowledged, and in no queue when the run had waited for it.
  * </ul>
@@ -66,7 +69,8 @@ public final class DelayCheck extends DescribedCheck {
             anomalies);
       }
     }
-    queues.addMisdelivered(String::equals);
+    Set<String> groups = Set.copyOf(FaultTimeline.of(all).roles().groups().values());
+    queues.addMisdelivered((sent, read) -> sent.equals(read) || hasEscaped(sent, read, groups));
     long waitedUntil = all.ok(SettleOp.class).mapToLong(Op::startNanos).min().orElse(-1);
     String reason =
         queues.endHeldMessages(send -> absent(queues, send, clockSkew, waitedUntil)).orElse(null);
@@ -163,5 +167,22 @@ public final class DelayCheck extends DescribedCheck {
           timer(message.value()),
           send.completion());
     }
+  }
+
+  /**
+   * Returns whether two queues are of one topic in different groups. A slave that acts as master
+   * cannot write to its own log, and hands a due message to another group.
+   */
+  private static boolean hasEscaped(String sent, String read, Set<String> groups) {
+    String from = LogOperations.groupOf(sent, groups).orElse("");
+    String to = LogOperations.groupOf(read, groups).orElse("");
+    return !from.isEmpty()
+        && !to.isEmpty()
+        && !from.equals(to)
+        && topicOf(sent, from).equals(topicOf(read, to));
+  }
+
+  private static String topicOf(String queue, String group) {
+    return queue.substring(0, Math.max(0, queue.lastIndexOf("-" + group + "-")));
   }
 }

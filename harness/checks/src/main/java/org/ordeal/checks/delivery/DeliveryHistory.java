@@ -330,11 +330,13 @@ final class DeliveryHistory {
       @Nullable Operation... witnesses) {
     IndexedMessage message = history.message(Objects.requireNonNull(details.message()));
     Disappearance gone = gone(message);
-    if (message.inFiles() && !pending) {
+    boolean old = !history.survived(message) && replicas.mayHaveExpired(gone.sentAt());
+    // A later file may have the copy that a retry of a delivered message has left.
+    if (message.inFiles() && !pending && !(old && kind == AnomalyKind.CONSUMED_THEN_LOST)) {
       end(message, ObligationStatus.violated(kind, AnomalyKind.UNREADABLE.id()));
       AnomalyDetails inLog = details.observed(ObservedState.ONLY_IN_LOG);
       anomalies.add(kind, key, summary + " It is still in a broker's log.", inLog, witnesses);
-    } else if (!history.survived(message) && replicas.mayHaveExpired(gone.sentAt())) {
+    } else if (old) {
       end(message, ObligationStatus.of(EXPIRED, "older than the retention time"));
       if (!received.containsKey(identity(message))) {
         expiredUndelivered.add(message.value());

@@ -115,6 +115,19 @@ class DeliveryHistoryTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"t-g0-0, 0", "t-g1-1, 0", "t-g0-1, 1", "u-g1-0, 1"})
+  void shouldLetADelayedMessageEscapeOnlyToItsTopicInAnotherGroup(String queue, long unexpected) {
+    Script script = new Script();
+    script.event(new RoleChanged("n0", "g0", BrokerRole.LEADER, OptionalLong.empty()));
+    script.event(new RoleChanged("n1", "g1", BrokerRole.LEADER, OptionalLong.empty()));
+    script.on("t-g0-0").done("send", "0ms-a", "0ms-a").at(99_000).done("settle", null, null);
+
+    CheckResult result = script.on(queue).readToEnd("0ms-a").check(new DelayCheck());
+
+    assertThat(result.count(AnomalyKind.UNEXPECTED)).isEqualTo(unexpected);
+  }
+
+  @ParameterizedTest
   @MethodSource("checks")
   void shouldCompareReplicas(HistoryCheck check, @TempDir Path directory) throws IOException {
     String one = POLLED + readToEnd("n0", "[[0,\"0ms-a\"]]", 1);
