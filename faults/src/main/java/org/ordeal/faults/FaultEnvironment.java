@@ -1,6 +1,8 @@
 package org.ordeal.faults;
 
 import eu.rekawek.toxiproxy.Proxy;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -117,6 +119,11 @@ public interface FaultEnvironment {
   /** Asks a broker where its commit log ends, in bytes; empty if it does not tell in a second. */
   default OptionalLong logEnd(String broker) {
     return OptionalLong.empty();
+  }
+
+  /** Returns the files of a broker's commit log, as this process can reach them. */
+  default List<Path> logFiles(String broker) throws IOException {
+    return List.of();
   }
 
   /** Which faults hold which nodes; one object for the life of the environment. */

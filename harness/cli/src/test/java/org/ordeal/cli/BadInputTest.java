@@ -415,7 +415,7 @@ class BadInputTest {
         "sync-master, brokerRole=ASYNC_MASTER,           --topology sync-master decides",
         "controller,  inSyncReplicas=x,                  at least 1",
         "controller,  controllerStorePath=/data,         controllerStorePath",
-        "sync-master, enableSlaveActingMaster=true,      cannot test this mode",
+        "controller,  enableSlaveActingMaster=true,      cannot test this mode",
         "sync-master, duplicationEnable=true,            cannot test this mode",
         "single,      fileReservedTime=0,                delete messages",
       })

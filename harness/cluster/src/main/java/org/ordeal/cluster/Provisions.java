@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param upgradeFirst whether the brokers begin with that system, and change to their own later
  * @param direct whether nodes may dial each other without proxies, so that a latency is the
  *     broker's own. Only processes can
+ * @param logStart a position in the first file of each commit log; 0 for a new log
  */
 public record Provisions(
     @Nullable StoreDisks disks,
@@ -19,7 +20,8 @@ public record Provisions(
     @Nullable SystemUnderTest upgrade,
     @Nullable ClusterSpec upgraded,
     boolean upgradeFirst,
-    boolean direct) {
+    boolean direct,
+    long logStart) {
 
   /** Makes provisions with a proxy on every link. */
   public Provisions(
@@ -28,7 +30,7 @@ public record Provisions(
       @Nullable SystemUnderTest upgrade,
       @Nullable ClusterSpec upgraded,
       boolean upgradeFirst) {
-    this(disks, clocks, upgrade, upgraded, upgradeFirst, false);
+    this(disks, clocks, upgrade, upgraded, upgradeFirst, false, 0);
   }
 
   /** Makes provisions for nodes that keep their files. */

@@ -88,6 +88,9 @@ public record FaultTraits(Set<Trait> effects, @JsonInclude(NON_NULL) @Nullable S
     FAILS_THREAD,
     /** Holds the load of the clients while it lasts, and touches no server. */
     PAUSES_LOAD,
+    /** Lets brokers delete the messages that they have, as if the retention time were over. */
+    EXPIRES_LOG,
+
     /** Not declared, or declared by a later version of Ordeal: the fault may do anything. */
     UNKNOWN(LossCause.values());
 

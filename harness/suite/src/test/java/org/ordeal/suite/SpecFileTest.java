@@ -78,7 +78,8 @@ class SpecFileTest {
                 "process",
                 any(Map.of(), Map.of("maxMessageSize", "65536")),
                 Map.of(),
-                false),
+                false,
+                0),
             new LoadSpec(
                 workload,
                 Duration.ofMillis(random.nextInt(40_000, 90_000)),

@@ -56,7 +56,17 @@ class ExposureTest {
         RunSpec.of("durability")
             .withCluster(
                 new Servers(
-                    topology, flush, disks.length, 1, 1, 0, "process", Map.of(), Map.of(), false));
+                    topology,
+                    flush,
+                    disks.length,
+                    1,
+                    1,
+                    0,
+                    "process",
+                    Map.of(),
+                    Map.of(),
+                    false,
+                    0));
     run.write(SampleRuns.info(spec, new Guarantee(true, "It keeps."), "durability"));
     run.write(RunEvidence.of(List.of(), List.of()));
     List<Operation> lines = new ArrayList<>();

@@ -379,7 +379,8 @@ class WaiversTest {
                 .readerForMapOf(String.class)
                 .<Map<String, String>>readValue("{" + properties + "}"),
             Map.of(),
-            false);
+            false,
+            0);
     RunSpec spec = RunSpec.of("durability").withSystem("rocketmq:5.5.0").withCluster(cluster);
     Guarantee mayLose = new Guarantee(false, false, Set.of(), "It may lose.");
     new RunDirectory(directory).write(SampleRuns.info(spec, mayLose, "durability", check));

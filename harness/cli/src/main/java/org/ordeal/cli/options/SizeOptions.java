@@ -39,6 +39,7 @@ public final class SizeOptions {
         "process",
         properties,
         Map.of(),
-        tested.defaults);
+        tested.defaults,
+        0);
   }
 }

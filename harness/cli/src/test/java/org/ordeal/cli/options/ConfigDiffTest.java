@@ -128,7 +128,7 @@ class ConfigDiffTest {
   @ParameterizedTest
   @CsvSource({
     "transactions, transactionCheckMax, 5, 1000",
-    "durability, enableSlaveActingMaster, true, false"
+    "durability, duplicationEnable, true, false"
   })
   void shouldLeaveItToTheUserToReplaceWhatCannotBeTested(
       String workload, String key, String written, String other) throws IOException {

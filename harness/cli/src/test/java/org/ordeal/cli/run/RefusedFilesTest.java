@@ -79,7 +79,7 @@ class RefusedFilesTest {
     "test CONF, @master / @slave / @master brokerName=b",
     "test CONF, @master / @slave / @slave brokerId=2 / @master brokerName=b / @slave brokerName=b",
     "test CONF, @master namesrvAddr=x:9876 / listenPort=9876 / listenPort=9877",
-    "test CONF, @master enableSlaveActingMaster=true / @slave",
+    "test CONF, @master duplicationEnable=true / @slave",
     "run durability --like CONF, @master fileReservedTime=0",
     "run transactions --like CONF, @master transactionCheckMax=5",
     "run transactions --like CONF, @master transactionCheckMax=1000 / @slave"

@@ -52,6 +52,7 @@ record Readiness(Launch launch, ServingCluster cluster) {
     long begun = System.nanoTime();
     // A broker that finds no NameServer at its start registers only 10 s later.
     start(kind -> kind != NodeKind.BROKER && kind != NodeKind.PROXY, begun);
+    FirstLogFile.create(launch, cluster.brokerNodes());
     start(kind -> kind == NodeKind.BROKER, begun);
     launch
         .progress()

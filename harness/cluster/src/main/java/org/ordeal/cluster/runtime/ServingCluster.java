@@ -11,6 +11,7 @@ import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,6 +55,7 @@ import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.faults.disk.FileClass;
 import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
@@ -61,6 +63,7 @@ import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.store.FileTree;
 
 /** A running cluster of any runtime, which asks its nodes over the wire. */
 public final class ServingCluster implements RunningCluster {
@@ -273,6 +276,14 @@ public final class ServingCluster implements RunningCluster {
     return answer.isMissingNode()
         ? OptionalLong.empty()
         : OptionalLong.of(answer.at("/table/commitLogMaxOffset").asLong());
+  }
+
+  @Override
+  public List<Path> logFiles(String broker) throws IOException {
+    Path store = node(broker).store();
+    return FileTree.files(store).stream()
+        .filter(file -> layout().classOf(store.relativize(file).toString()) == FileClass.COMMIT_LOG)
+        .toList();
   }
 
   @Override

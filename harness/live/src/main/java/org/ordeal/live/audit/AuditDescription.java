@@ -125,7 +125,8 @@ record AuditDescription(
                 AuditInfo.RUNTIME,
                 Map.of(),
                 Map.of(),
-                false),
+                false,
+                0),
             new LoadSpec(
                 "durability",
                 load.time(),

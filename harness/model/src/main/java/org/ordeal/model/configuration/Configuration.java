@@ -18,6 +18,9 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
   /** Property of controllers that lets them elect a broker which may lack messages. */
   public static final String UNCLEAN_ELECTION = "enableElectUncleanMaster";
 
+  /** Property of brokers that lets a slave do the waiting work of a master that is away. */
+  public static final String ACTING_MASTER = "enableSlaveActingMaster";
+
   /** Property of the hours for which brokers keep messages. */
   public static final String RESERVED_HOURS = "fileReservedTime";
 
@@ -35,7 +38,7 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
           "inSyncReplicas",
           "minInSyncReplicas",
           "transientStorePoolEnable",
-          "enableSlaveActingMaster",
+          ACTING_MASTER,
           "enableAutoInSyncReplicas",
           "duplicationEnable",
           "flushIntervalCommitLog",
@@ -133,7 +136,7 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
 
   /** Returns whether such a master lowers {@code inSyncReplicas} to {@code minInSyncReplicas}. */
   public boolean degrades() {
-    return on("enableSlaveActingMaster") && on("enableAutoInSyncReplicas");
+    return on(ACTING_MASTER) && on("enableAutoInSyncReplicas");
   }
 
   /**

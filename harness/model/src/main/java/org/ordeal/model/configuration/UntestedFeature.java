@@ -7,8 +7,7 @@ import java.util.stream.Collectors;
 /** A feature of Apache RocketMQ of which no verdict says anything. */
 public enum UntestedFeature {
   LITE_TOPICS("enableLmq", "lite topics"),
-  TIERED_STORAGE("messageStorePlugIn", "tiered storage or another store plug-in"),
-  SLAVE_ACTING_MASTER("enableSlaveActingMaster", "slave-acting-master");
+  TIERED_STORAGE("messageStorePlugIn", "tiered storage or another store plug-in");
 
   private final String key;
   private final String text;

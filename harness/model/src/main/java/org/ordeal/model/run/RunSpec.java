@@ -236,6 +236,8 @@ public record RunSpec(
    * @param properties of all servers, laid over their files
    * @param files the user's files by node, without secrets; the first group guarantees least
    * @param defaults whether servers and clients go without the tuning of the harness
+   * @param logStart a position in bytes. Each commit log begins with the file that holds it, as if
+   *     all earlier files had expired
    */
   public record Servers(
       Topology topology,
@@ -247,7 +249,8 @@ public record RunSpec(
       String runtime,
       Map<String, String> properties,
       @JsonInclude(NON_EMPTY) Map<String, NodeFile> files,
-      @JsonInclude(NON_DEFAULT) boolean defaults) {
+      @JsonInclude(NON_DEFAULT) boolean defaults,
+      @JsonInclude(NON_DEFAULT) long logStart) {
 
     /** The name of the runtime that runs the whole cluster in one JVM, under virtual time. */
     public static final String SIMULATION = "simulation";
@@ -275,7 +278,8 @@ public record RunSpec(
           runtime,
           properties,
           other,
-          untuned);
+          untuned,
+          logStart);
     }
 
     /** Returns the brokers, by the number of their host. */
@@ -317,7 +321,7 @@ public record RunSpec(
 
     /** Returns one group and three NameServers, as processes, with the system's own settings. */
     public static Servers of(Topology topology, Flush flush) {
-      return new Servers(topology, flush, null, 1, 3, 0, "process", Map.of(), Map.of(), false);
+      return new Servers(topology, flush, null, 1, 3, 0, "process", Map.of(), Map.of(), false, 0);
     }
 
     public Servers withNodes(@Nullable Integer other) {
@@ -330,12 +334,32 @@ public record RunSpec(
 
     private Servers sized(@Nullable Integer size, int count, int routers, int gateways) {
       return new Servers(
-          topology, flush, size, count, routers, gateways, runtime, properties, files, defaults);
+          topology,
+          flush,
+          size,
+          count,
+          routers,
+          gateways,
+          runtime,
+          properties,
+          files,
+          defaults,
+          logStart);
     }
 
     public Servers withMode(Topology other, Flush mode) {
       return new Servers(
-          other, mode, nodes, groups, nameServers, proxies, runtime, properties, files, defaults);
+          other,
+          mode,
+          nodes,
+          groups,
+          nameServers,
+          proxies,
+          runtime,
+          properties,
+          files,
+          defaults,
+          logStart);
     }
 
     public Servers withNameServers(int other) {
@@ -348,12 +372,47 @@ public record RunSpec(
 
     public Servers withRuntime(String other) {
       return new Servers(
-          topology, flush, nodes, groups, nameServers, proxies, other, properties, files, defaults);
+          topology,
+          flush,
+          nodes,
+          groups,
+          nameServers,
+          proxies,
+          other,
+          properties,
+          files,
+          defaults,
+          logStart);
     }
 
     public Servers withProperties(Map<String, String> other) {
       return new Servers(
-          topology, flush, nodes, groups, nameServers, proxies, runtime, other, files, defaults);
+          topology,
+          flush,
+          nodes,
+          groups,
+          nameServers,
+          proxies,
+          runtime,
+          other,
+          files,
+          defaults,
+          logStart);
+    }
+
+    public Servers withLogStart(long other) {
+      return new Servers(
+          topology,
+          flush,
+          nodes,
+          groups,
+          nameServers,
+          proxies,
+          runtime,
+          properties,
+          files,
+          defaults,
+          other);
     }
 
     /** Returns the brokers in each group: the given number, or else that of the topology. */

@@ -49,7 +49,8 @@ class RunDirectoryTest {
                 "container",
                 Map.of("a", "b"),
                 Map.of(),
-                false),
+                false,
+                0),
             new LoadSpec(
                 "log",
                 Duration.ofSeconds(20),

@@ -2,6 +2,7 @@ package org.ordeal.runner.nemesis;
 
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.EXPIRES_LOG;
 import static org.ordeal.history.FaultTraits.Trait.SHIFTS_CLOCK;
 
 import java.time.Duration;
@@ -249,9 +250,12 @@ public final class FaultAction {
     return present == null ? entry.nodes() : present.nodes();
   }
 
-  /** Returns the messages that were older than the retention time by a clock that it set wrong. */
+  /** Returns the messages that it made older than the retention time, by a date or a clock. */
   Optional<MessagesExpired> expiry(Duration retention) {
     Long end = endNanos;
+    if (end != null && entry.traits().has(EXPIRES_LOG)) {
+      return Optional.of(new MessagesExpired(end, ""));
+    }
     if (end == null || !entry.traits().has(SHIFTS_CLOCK)) {
       return Optional.empty();
     }

@@ -42,10 +42,6 @@ public final class GivenProperties {
   private static final Set<String> TOPOLOGY =
       Set.of("brokerRole", "enableControllerMode", "enableDLegerCommitLog");
 
-  /** Modes that no topology has, and in which a master may acknowledge alone. */
-  private static final Set<String> UNTESTED_MODES =
-      Set.of("duplicationEnable", "enableSlaveActingMaster");
-
   private GivenProperties() {}
 
   /**
@@ -111,7 +107,10 @@ public final class GivenProperties {
     if (TOPOLOGY.contains(name)) {
       return Optional.of("--topology %s decides this.".formatted(topology.label()));
     }
-    if (UNTESTED_MODES.contains(name) && Boolean.parseBoolean(value)) {
+    boolean untested =
+        name.equals("duplicationEnable")
+            || (name.equals(Configuration.ACTING_MASTER) && topology.elects());
+    if (untested && Boolean.parseBoolean(value)) {
       return Optional.of(
           "Ordeal cannot test this mode, in which a cluster may lose messages that it keeps otherwise.");
     }

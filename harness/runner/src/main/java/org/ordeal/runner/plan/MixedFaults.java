@@ -2,6 +2,7 @@ package org.ordeal.runner.plan;
 
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.EXPIRES_LOG;
 import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
 import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
 import static org.ordeal.history.FaultTraits.Trait.SHIFTS_CLOCK;
@@ -139,8 +140,8 @@ record MixedFaults(
    * Returns whether a fault is possible, and a correct system must survive it; any other would
    * waive the losses of a broken system. Full disks are left to the patterns, and a link to the
    * storage would slow down every round. Only brokers have work enough to miss their processor, and
-   * a NameServer may never read its wall clock. Quiet periods and single threads are left to a
-   * search.
+   * a NameServer may never read its wall clock. Quiet periods, expiry and single threads are left
+   * to a search.
    */
   private boolean fair(FaultRequest fault) {
     Entry step;
@@ -151,7 +152,7 @@ record MixedFaults(
     }
     FaultTraits traits = step.traits();
     Schedule alone = new Schedule(0, 0, List.of(step));
-    return !traits.has(UNKNOWN, FILLS_DISK, STOPS_WRITES)
+    return !traits.has(UNKNOWN, FILLS_DISK, STOPS_WRITES, EXPIRES_LOG)
         && !mayNeedAnOperator(step)
         && !needs(step, FaultRequirement.DISK_LINK)
         && !needs(step, FaultRequirement.THREADS)

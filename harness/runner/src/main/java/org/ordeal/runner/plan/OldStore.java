@@ -1,6 +1,7 @@
 package org.ordeal.runner.plan;
 
 import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.EXPIRES_LOG;
 import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
 
 import java.util.List;
@@ -59,17 +60,18 @@ public record OldStore(Map<String, String> properties, boolean required) {
   /**
    * Generates the settings. There are none for a short or heavy load, if the user has set the store
    * up, or under a fault that damages each file of the log: with many files that would waive every
-   * loss. A schedule that waits for files to roll always gets small files.
+   * loss. A schedule that waits for files to roll or expire always gets small files.
    */
   static OldStore of(RunSpec request, Schedule schedule) {
     List<StoreChoice> choices = Systems.traits(request.system()).storeChoices();
     Map<String, String> given = request.cluster().properties();
     LoadSpec load = request.load();
     Map<String, String> generated = new TreeMap<>();
-    if (mustRoll(load, schedule)) {
+    boolean expires = schedule.faults().stream().anyMatch(one -> one.traits().has(EXPIRES_LOG));
+    if (expires || mustRoll(load, schedule)) {
       // The first alternatives are the smallest files, and the default kind of store.
       choices.forEach(choice -> generated.putAll(choice.alternatives().getFirst()));
-      if (!schedule.preconditions(Precondition.FILE_ROLLED)) {
+      if (!expires && !schedule.preconditions(Precondition.FILE_ROLLED)) {
         return new OldStore(generated, false);
       }
       // A queue that fills a file is synced for that reason, and no longer by its dirty pages.

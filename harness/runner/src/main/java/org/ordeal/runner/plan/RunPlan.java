@@ -102,6 +102,9 @@ public record RunPlan(
   /** A bound on what is asked of the clients; the recorder keeps up with a tenth of it. */
   private static final int MAX_RATE = 1_000_000;
 
+  /** JSON has exact numbers up to here. */
+  private static final long MAX_LOG_START = 1L << 53;
+
   /** Load before the first fault, in which replicas copy the settings of gRPC clients' groups. */
   private static final long PROXY_GRACE_MILLIS = 15_000;
 
@@ -168,6 +171,7 @@ public record RunPlan(
     if (request.load().time().toMillis() < 1_000 && request.faults().schedule() == null) {
       throw new UsageException("--time must be at least 1s, or the run would prove nothing.");
     }
+    checkLogStart(request);
     request = catalogue.expand(request);
     Set<FaultRequirement> offers = new HashSet<>(runtime.offers());
     offers.add(FaultRequirement.LOAD);
@@ -539,6 +543,22 @@ public record RunPlan(
     return request.load().full() || rate > MODEST_RATE
         ? JvmProfile.HEAVY_LOAD
         : JvmProfile.LIGHT_LOAD;
+  }
+
+  private static void checkLogStart(RunSpec request) {
+    long position = request.cluster().logStart();
+    if (position < 0 || position > MAX_LOG_START) {
+      throw new UsageException("logStart must be between 0 and %d.".formatted(MAX_LOG_START));
+    }
+    if (position > 0 && !canStartLogLater(request)) {
+      throw new ImpossibleException("logStart needs Apache RocketMQ or a fork, without DLedger.");
+    }
+  }
+
+  /** Returns whether the brokers of a run take the position of their log from its first file. */
+  public static boolean canStartLogLater(RunSpec request) {
+    return Systems.traits(request.system()).lineage() == Lineage.APACHE
+        && request.cluster().topology() != Topology.DLEDGER;
   }
 
   private static void checkControllers(ClusterSpec spec, Schedule schedule) {

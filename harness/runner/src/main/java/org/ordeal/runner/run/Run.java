@@ -322,7 +322,8 @@ public final class Run {
             plan.upgraded(),
             plan.schedule().faults().stream()
                 .anyMatch(fault -> fault.attributes().containsKey(RestartFault.FROM)),
-            plan.dialsDirectly()),
+            plan.dialsDirectly(),
+            plan.request().cluster().logStart()),
         progress::log);
   }
 

@@ -82,7 +82,7 @@ final class FaultDraw {
 
   /** Faults that take a minute are rare. Most bugs of a store show only in its next start. */
   private static int weight(FaultTraits traits) {
-    if (traits.has(Trait.IN_TURN, Trait.STOPS_WRITES)) {
+    if (traits.has(Trait.IN_TURN, Trait.STOPS_WRITES, Trait.EXPIRES_LOG)) {
       return 1;
     }
     return traits.has(Trait.ENDS_PROCESS) ? 8 : 3;

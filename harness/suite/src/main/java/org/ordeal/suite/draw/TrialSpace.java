@@ -1,5 +1,7 @@
 package org.ordeal.suite.draw;
 
+import static org.ordeal.model.configuration.Configuration.ACTING_MASTER;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,6 +44,9 @@ public final class TrialSpace {
 
   /** Settings that the focus reads, of which a trial has so many on average, or half of all. */
   private static final double CHANGED_SETTINGS = 6;
+
+  /** The last files before 2 GiB and 4 GiB, where a position no longer fits an int, and 1 TiB. */
+  private static final List<Long> LOG_STARTS = List.of((1L << 31) - 1, (1L << 32) - 1, 1L << 40);
 
   private final String system;
   private final List<Setting> settings;
@@ -139,9 +144,18 @@ public final class TrialSpace {
             .withSeed(random.between(1, 1L << 30))
             .withCluster(cluster(focus, random.split("cluster")))
             .withLoad(load(focus, random.split("load")));
-    RunPlan plan = Testbed.plan(bare);
+    SeededRandom shape = random.split("shape");
+    if (shape.nextInt(4) == 0 && RunPlan.canStartLogLater(bare)) {
+      bare = bare.withCluster(bare.cluster().withLogStart(shape.pick(LOG_STARTS)));
+    }
     Map<String, String> properties =
-        new TreeMap<>(drawSettings(plan, focus, random.split("settings")));
+        new TreeMap<>(drawSettings(Testbed.plan(bare), focus, random.split("settings")));
+    if (properties.containsKey(ACTING_MASTER) || (shape.nextInt(4) == 0 && mayAct(bare))) {
+      properties.put(ACTING_MASTER, "true");
+      properties.putAll(companions(ACTING_MASTER));
+      // Such a slave hands its due messages to another group.
+      bare = bare.withCluster(bare.cluster().withGroups(shape.nextInt(4) == 0 ? 1 : 2));
+    }
     if (Collections.disjoint(properties.keySet(), bare.cluster().topology().hardened().keySet())
         && random.nextInt(4) > 0) {
       // Without these, a fail-over may lose messages, and so hide a bug that loses some.
@@ -156,6 +170,13 @@ public final class TrialSpace {
     RunSpec whole = withProperties(run, properties);
     var _ = Testbed.plan(whole);
     return whole;
+  }
+
+  /** Returns whether a run has a slave that can act as master. */
+  private boolean mayAct(RunSpec run) {
+    return run.cluster().topology().hasFixedMaster()
+        && run.cluster().groupSize() > 1
+        && settings.stream().anyMatch(one -> one.name().equals(ACTING_MASTER));
   }
 
   private static RunSpec withProperties(RunSpec run, Map<String, String> properties) {

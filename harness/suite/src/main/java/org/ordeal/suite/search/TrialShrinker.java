@@ -53,6 +53,7 @@ final class TrialShrinker {
       List.of(
           run -> run.withCluster(run.cluster().withGroups(1)),
           run -> run.withCluster(run.cluster().withNameServers(1)),
+          run -> run.withCluster(run.cluster().withLogStart(0)),
           run -> withLoad(run, run.load().workload(), null, null, run.load().shape().features()),
           run ->
               withSteps(run, steps(run).stream().map(TrialShrinker::withoutAttributes).toList()));

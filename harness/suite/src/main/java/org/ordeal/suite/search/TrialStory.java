@@ -27,6 +27,10 @@ public final class TrialStory {
                 cluster.groupSize() == 1 ? "one broker" : cluster.groupSize() + " brokers",
                 cluster.flush().property(),
                 "topology " + cluster.topology()));
+    if (cluster.logStart() > 0) {
+      lines.add(
+          "Begin each commit log with the file of the position %d.".formatted(cluster.logStart()));
+    }
     if (!cluster.properties().isEmpty()) {
       lines.add(
           new TreeMap<>(Secrets.hidden(cluster.properties()))

@@ -127,7 +127,12 @@ class TrialSpaceTest {
         .contains("kill", "restart", "power-loss", "partition", "clock", "idle", "thread-error")
         .doesNotContain("bit-flip", "hold-syncs", "upgrade");
     assertThat(setting(trials, "mappedFileSizeCommitLog")).isBetween(20L, 55L);
-    assertThat(setting(trials, "enableSlaveActingMaster")).isZero();
+    assertThat(trials)
+        .filteredOn(run -> run.cluster().properties().containsKey("enableSlaveActingMaster"))
+        .noneMatch(run -> run.cluster().topology().elects())
+        .allMatch(run -> run.cluster().properties().containsKey("enableRemoteEscape"))
+        .anyMatch(run -> run.cluster().groups() == 2 && run.cluster().groupSize() > 1);
+    assertThat(trials).anyMatch(run -> run.cluster().logStart() > Integer.MAX_VALUE);
     assertThat(setting(trials, "enableAcceleratedRecovery"))
         .isGreaterThan(2 * setting(trials, "writeWithoutMmap"));
   }
