@@ -1,7 +1,4 @@
 package org.ordeal.cli.simulation;
-import .SendOp;
-import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.typed.History;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.model.store.FileTree;
 
 /** States of Apache RocketMQ that a new cluster does not have. */
