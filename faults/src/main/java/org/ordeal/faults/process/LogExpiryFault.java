@@ -16,9 +16,9 @@ import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.WitnessedInjection;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.NodeKind;
 
 /**
  * {@code log-expiry}: the files of commit logs get a date that is years ago, and so the brokers
@@ -43,7 +43,7 @@ public final class LogExpiryFault extends ProcessFault {
 
   @Override
   public List<TargetOption> options() {
-    return Selection.options(NodeKind.BROKER);
+    return Selection.options(FaultTarget.ALL);
   }
 
   @Override

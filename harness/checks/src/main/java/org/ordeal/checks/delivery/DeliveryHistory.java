@@ -330,9 +330,15 @@ final class DeliveryHistory {
       @Nullable Operation... witnesses) {
     IndexedMessage message = history.message(Objects.requireNonNull(details.message()));
     Disappearance gone = gone(message);
-    boolean old = !history.survived(message) && replicas.mayHaveExpired(gone.sentAt());
-    // A later file may have the copy that a retry of a delivered message has left.
-    if (message.inFiles() && !pending && !(old && kind == AnomalyKind.CONSUMED_THEN_LOST)) {
+    boolean old =
+        !history.survived(message)
+            && replicas.mayHaveExpired(gone.sentAt())
+            && history
+                .sightings(message)
+                .filter(seen -> seen.isDirect() && seen.offset() >= 0)
+                .allMatch(seen -> replicas.beginsBehind(seen.place()));
+    // A log may still have an expired message: as the copy of a retry, or on a slower replica.
+    if (message.inFiles() && !pending && !old) {
       end(message, ObligationStatus.violated(kind, AnomalyKind.UNREADABLE.id()));
       AnomalyDetails inLog = details.observed(ObservedState.ONLY_IN_LOG);
       anomalies.add(kind, key, summary + " It is still in a broker's log.", inLog, witnesses);

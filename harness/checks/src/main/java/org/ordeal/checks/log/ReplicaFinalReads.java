@@ -7,6 +7,7 @@ import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.QueueOffset;
 
 /**
  * Final reads of a history, for checks whose messages are no plain log: tells whether every replica
@@ -66,6 +67,12 @@ public final class ReplicaFinalReads {
         && pass.queues.values().stream()
             .flatMap(QueueLog::reads)
             .anyMatch(finalRead -> pass.expiry.on(finalRead, 0, sentAt));
+  }
+
+  /** Returns whether some replica begins a queue behind an offset. */
+  public boolean beginsBehind(QueueOffset place) {
+    QueueLog log = pass.queues.get(place.queue());
+    return log != null && log.reads().anyMatch(read -> place.offset() < read.min);
   }
 
   /** Compares the replicas of every queue; call it once. */

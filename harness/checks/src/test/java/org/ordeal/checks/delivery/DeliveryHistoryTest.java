@@ -115,6 +115,19 @@ class DeliveryHistoryTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0, 0", "2, 1"})
+  void shouldLetAMessageExpireOnlyAtTheBeginningOfItsQueue(long offset, long lost) {
+    Script script = new Script().done("send", "0ms-a", "0ms-a");
+    script.done("poll", offset, List.of(List.of(offset, "0ms-a"))).at(5_000);
+    script.event(new MessagesExpired(2_000_000_000L, "")).at(99_000).done("settle", null, null);
+    script.done("drain", 1L, List.of());
+
+    CheckResult result = script.done("drain-end", null, List.of(1L, 1L)).check(new DelayCheck());
+
+    assertThat(result.count(AnomalyKind.CONSUMED_THEN_LOST)).isEqualTo(lost);
+  }
+
+  @ParameterizedTest
   @CsvSource({"t-g0-0, 0", "t-g1-1, 0", "t-g0-1, 1", "u-g1-0, 1"})
   void shouldLetADelayedMessageEscapeOnlyToItsTopicInAnotherGroup(String queue, long unexpected) {
     Script script = new Script();
