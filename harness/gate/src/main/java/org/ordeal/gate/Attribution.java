@@ -8,6 +8,11 @@ public enum Attribution implements Labeled {
   REGRESSION,
   /** The candidate shows it clearly more often with a large amount. */
   LARGER,
+  /**
+   * No kind of try decides, but in all kinds together the candidate shows it clearly more often.
+   */
+  SPREAD,
+
   NEEDS_TRIALS,
   /** Only the candidate has shown it, and too seldom to tell the builds apart. */
   TOO_RARE,
@@ -15,6 +20,6 @@ public enum Attribution implements Labeled {
   INHERITED;
 
   public boolean isWorse() {
-    return this == REGRESSION || this == LARGER;
+    return this == REGRESSION || this == LARGER || this == SPREAD;
   }
 }

@@ -1,9 +1,9 @@
 package org.ordeal.gate;
 
 import java.util.List;
-import org.apache.commons.statistics.distribution.HypergeometricDistribution;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.gate.TryResult.TryState;
 
 /**
  * The one comparison of two builds, for runs, crash images and conformance cases.
@@ -36,6 +36,9 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
   /** A symptom is common if the baseline shows it in at least one of so many tries. */
   private static final int COMMON_ONE_IN = 3;
 
+  /** Simulated tries of the candidate, before a symptom that they all show can be chance. */
+  private static final int TRIES_FOR_A_RULE = 4;
+
   static final int MAX_CANDIDATE_TRIES = 24;
   static final int MAX_BASELINE_TRIES = 48;
 
@@ -46,7 +49,7 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
 
   /** Makes a comparison that knows no precedent. */
   public BuildComparison(int symptoms, Repetition repetition) {
-    this(symptoms, repetition, new Samples(List.of()));
+    this(symptoms, repetition, Samples.NONE);
   }
 
   /**
@@ -60,6 +63,7 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     List<Long> amounts =
         baseline.stream()
             .filter(one -> one.id().cluster().equals(cluster) && symptom.harm() != Harm.PLAIN_LOSS)
+            .filter(one -> one.state() == TryState.COMPLETE)
             .flatMap(one -> one.occurrences().stream())
             .filter(one -> one.symptom().under(symptom.fault()).equals(symptom))
             .map(Occurrence::amount)
@@ -67,7 +71,13 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     return new BuildComparison(symptoms, repetition, new Samples(amounts));
   }
 
-  private boolean isFamiliar(Samples candidate) {
+  /** Returns the comparison with further precedents. */
+  BuildComparison knowing(Samples further) {
+    return new BuildComparison(symptoms, repetition, precedents.plus(further));
+  }
+
+  /** Returns whether the candidate has shown a symptom once, and no larger than its precedents. */
+  boolean isFamiliar(Samples candidate) {
     return candidate.hits() == 1 && covers(precedents, candidate);
   }
 
@@ -92,14 +102,14 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
       return byFrequency;
     }
     return switch (byFrequency(candidate.above(large), baseline.above(large), quietShorterTries)) {
-      case REGRESSION, LARGER -> Attribution.LARGER;
+      case REGRESSION, LARGER, SPREAD -> Attribution.LARGER;
       case NEEDS_TRIALS -> Attribution.NEEDS_TRIALS;
       case TOO_RARE, INHERITED -> byFrequency;
     };
   }
 
   /** Returns whether some tries show a symptom, and no other try shows it clearly larger. */
-  static boolean covers(Samples some, Samples others) {
+  private static boolean covers(Samples some, Samples others) {
     return some.hits() > 0 && others.above(large(some)).hits() == 0;
   }
 
@@ -108,14 +118,13 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
   }
 
   private Attribution byFrequency(Samples candidate, Samples baseline, int quietShorterTries) {
-    double chance = chance(candidate, baseline);
-    if (chance <= BUDGET / Math.max(1, symptoms)) {
+    List<SamplePair> both = List.of(new SamplePair(candidate, baseline));
+    if (isClearlyMoreFrequent(both)) {
       return Attribution.REGRESSION;
     }
-    // A symptom that was rare may have become the rule, until one try of the candidate lacks it.
-    boolean mayHaveGrown =
-        candidate.hits() == candidate.size() && baseline.hits() * COMMON_ONE_IN < baseline.size();
-    if (baseline.hits() > 0 && chance > UNREMARKABLE && !mayHaveGrown) {
+    if (baseline.hits() > 0
+        && SamplePair.chance(both) > UNREMARKABLE
+        && !mayHaveBecomeTheRule(candidate, baseline)) {
       return Attribution.INHERITED;
     }
     int oneIn = isSimulated() ? RARE_ONE_IN : REAL_RARE_ONE_IN;
@@ -125,6 +134,23 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
       return Attribution.NEEDS_TRIALS;
     }
     return baseline.hits() > 0 ? Attribution.INHERITED : Attribution.TOO_RARE;
+  }
+
+  boolean isClearlyMoreFrequent(List<SamplePair> kinds) {
+    return SamplePair.chance(kinds) <= BUDGET / Math.max(1, symptoms);
+  }
+
+  /** One try of the candidate that lacks the symptom rules this out. */
+  private boolean mayHaveBecomeTheRule(Samples candidate, Samples baseline) {
+    if (candidate.hits() < candidate.size()) {
+      return false;
+    }
+    boolean few =
+        baseline.hits() < baseline.size()
+            ? candidate.size() < TRIES_FOR_A_RULE || baseline.size() < 2 * TRIES_FOR_A_RULE
+            : baseline.size() < Math.min(2, candidate.size());
+    return baseline.hits() * COMMON_ONE_IN < baseline.size()
+        || (few && isSimulated() && candidate.size() > 1);
   }
 
   /**
@@ -152,14 +178,5 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
 
   private boolean isSimulated() {
     return repetition == Repetition.EXACT;
-  }
-
-  /** Returns the probability that equal builds give the candidate at least so many of the hits. */
-  private static double chance(Samples candidate, Samples baseline) {
-    return HypergeometricDistribution.of(
-            candidate.size() + baseline.size(),
-            candidate.hits() + baseline.hits(),
-            candidate.size())
-        .survivalProbability(candidate.hits() - 1);
   }
 }

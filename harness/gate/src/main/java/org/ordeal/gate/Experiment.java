@@ -11,6 +11,7 @@ import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryRequest.Purpose;
+import org.ordeal.gate.TryResult.TryState;
 
 /**
  * Attributes the symptoms of a candidate, and chooses the tries that would tell more. For one
@@ -21,14 +22,21 @@ final class Experiment {
   /** Tries of a shorter kind, after which a symptom is taken to need its whole scenario. */
   private static final int SHORTER_TRIES = 2;
 
-  /** Simulated tries, after which a symptom is taken to need a real cluster. */
+  /** Simulated tries of the baseline, after which a symptom is taken to need a real cluster. */
   private static final int SIMULATED_TRIES = 8;
 
   /** Tries of the baseline, before one rare loss of the candidate closes the gate. */
   private static final int TRIES_FOR_A_FIRST_LOSS = 10;
 
+  /**
+   * Simulated tries are cheap: so many for each of the candidate's in that cluster, up to a limit.
+   */
+  private static final int FIRST_LOSS_FACTOR = 3;
+
+  private static final int MAX_TRIES_FOR_A_FIRST_LOSS = 100;
+
   /** Tries that a baseline must make beside the candidate before real time may be compared. */
-  private static final int CONTROL_TRIES = 2;
+  private static final int CONTROL_TRIES = 3;
 
   /** Tries that may fail to reach a fault, beyond those that reached it. */
   private static final int SPARE_TRIES = 3;
@@ -57,61 +65,120 @@ final class Experiment {
     return new BuildComparison(symptoms, plan.kind(kind).repetition());
   }
 
+  private BuildComparison comparison(String kind, Symptom symptom, Samples twins) {
+    return comparison(kind).knowing(symptom, cluster(kind), baseline.undamaged()).knowing(twins);
+  }
+
+  private boolean isSimulated(String kind) {
+    return plan.kind(kind).repetition() == Repetition.EXACT;
+  }
+
   private String cluster(String kind) {
     return candidate.withReplays(kind).getFirst().id().cluster();
   }
 
   /**
-   * Examines a symptom. If a real cluster has shown it, and the simulation shows it too, then the
-   * model is right about it, and the much faster simulated tries decide.
+   * Examines a symptom. Simulated tries take seconds, so they come first: they can show that the
+   * symptom of a real cluster is a regression, or that it has a precedent. They never excuse it,
+   * for the model may be wrong.
    *
    * @param simulated the kind that simulates the same fault on the same cluster; null for none
    */
   Inquiry examine(String kind, Symptom symptom, @Nullable String simulated) {
-    Inquiry real = examine(kind, symptom);
-    boolean open =
-        real.attribution == Attribution.NEEDS_TRIALS
-            && !comparison(kind).attribute(real.candidate, real.baseline, 0).isWorse();
-    if (!open
-        || simulated == null
-        || plan.kind(kind).repetition() == Repetition.EXACT
-        || plan.baseline() != BaselineSource.RUNNABLE) {
+    if (isSimulated(kind)) {
+      return acrossFaults(kind, symptom, examine(kind, symptom, Samples.NONE));
+    }
+    if (simulated == null) {
+      return examine(kind, symptom, Samples.NONE);
+    }
+    Samples twins = Samples.of(baseline.of(simulated), symptom);
+    Inquiry real = examine(kind, symptom, twins);
+    if (real.attribution != Attribution.NEEDS_TRIALS) {
       return real;
     }
-    if (BuildComparison.covers(Samples.of(candidate.of(simulated), symptom), real.candidate)) {
-      Inquiry modelled = examine(simulated, symptom);
-      // A new symptom that is rare in the model may be frequent on real clusters.
-      boolean rare =
-          modelled.attribution == Attribution.TOO_RARE
-              || (modelled.attribution == Attribution.INHERITED && modelled.baseline.hits() == 0);
-      return rare
-          ? real
-          : new Inquiry(modelled.attribution, real.candidate, real.baseline, modelled.next);
+    if (Samples.of(candidate.of(simulated), symptom).hits() > 0) {
+      Inquiry modelled = examine(simulated, symptom, Samples.NONE);
+      if (modelled.attribution.isWorse() || !modelled.next.isEmpty()) {
+        return new Inquiry(modelled.attribution, real.candidate, real.baseline, modelled.next);
+      }
     }
+    boolean wantsPrecedent =
+        real.candidate.hits() == 1
+            && real.baseline.size() > 0
+            && real.baseline.hits() == 0
+            && baseline.used(simulated) < SIMULATED_TRIES
+            && !comparison(kind, symptom, twins).isFamiliar(real.candidate);
     List<TryRequest> more =
-        candidate.used(simulated) < SIMULATED_TRIES
-            ? next(BuildRole.CANDIDATE, simulated, symptom)
-            : List.of();
+        wantsPrecedent ? next(BuildRole.BASELINE, simulated, symptom) : List.of();
     return more.isEmpty()
         ? real
         : new Inquiry(real.attribution, real.candidate, real.baseline, more);
   }
 
-  private Inquiry examine(String kind, Symptom symptom) {
+  /**
+   * One new defect may show seldom under each fault, and under many. So a symptom that the baseline
+   * lacks in its own kind is also counted in all simulated kinds of that cluster.
+   */
+  private Inquiry acrossFaults(String kind, Symptom symptom, Inquiry alone) {
+    if (alone.baseline.hits() > 0 || alone.attribution.isWorse()) {
+      return alone;
+    }
+    List<SamplePair> kinds =
+        simulatedKinds(cluster(kind)).stream()
+            .map(
+                other ->
+                    new SamplePair(
+                        underAnyFault(candidate.of(other), symptom),
+                        underAnyFault(baseline.of(other), symptom)))
+            .filter(pair -> pair.baseline().size() > 0)
+            .toList();
+    return kinds.stream()
+                    .filter(pair -> pair.candidate().hits() > 0 && pair.baseline().hits() == 0)
+                    .count()
+                > 1
+            && comparison(kind).isClearlyMoreFrequent(kinds)
+        ? new Inquiry(Attribution.SPREAD, alone.candidate, alone.baseline, List.of())
+        : alone;
+  }
+
+  private List<String> simulatedKinds(String cluster) {
+    return candidate.all().stream()
+        .filter(one -> one.state() == TryState.COMPLETE && one.id().cluster().equals(cluster))
+        .map(one -> one.id().kind())
+        .distinct()
+        .filter(this::isSimulated)
+        .toList();
+  }
+
+  private static Samples underAnyFault(List<TryResult> tries, Symptom symptom) {
+    return new Samples(
+        tries.stream()
+            .filter(one -> one.state() == TryState.COMPLETE)
+            .map(
+                one ->
+                    one.occurrences().stream()
+                        .filter(shown -> shown.symptom().under(symptom.fault()).equals(symptom))
+                        .count())
+            .toList());
+  }
+
+  /**
+   * Examines a symptom in one kind; {@code twins} are the baseline's simulated tries of a real
+   * kind.
+   */
+  private Inquiry examine(String kind, Symptom symptom, Samples twins) {
     Samples own = Samples.of(candidate.of(kind), symptom);
     Samples earlier = Samples.of(baseline.of(kind), symptom);
     String shorter = plan.kind(kind).shorter().get(symptom.fault());
     Samples alone = Samples.of(shorter == null ? List.of() : candidate.of(shorter), symptom);
     // A symptom that has recurred in a shorter try needs all its tries.
     BuildComparison comparison =
-        alone.hits() > 0
-            ? comparison(kind)
-            : comparison(kind).knowing(symptom, cluster(kind), baseline.undamaged());
+        alone.hits() > 0 ? comparison(kind) : comparison(kind, symptom, twins);
     Attribution attribution =
         comparison.attribute(own, earlier, alone.hits() > 0 ? 0 : alone.size());
     if (attribution == Attribution.TOO_RARE
         && isNewKindOfLoss(kind, symptom)
-        && earlier.size() < TRIES_FOR_A_FIRST_LOSS) {
+        && earlier.size() < triesForAFirstLoss(kind)) {
       List<TryRequest> more = next(BuildRole.BASELINE, kind, symptom);
       return new Inquiry(
           more.isEmpty() ? attribution : Attribution.NEEDS_TRIALS, own, earlier, more);
@@ -130,7 +197,7 @@ final class Experiment {
     }
     if (shorter != null && plan.baseline() == BaselineSource.RUNNABLE) {
       if (alone.hits() > 0) {
-        return examine(shorter, symptom);
+        return examine(shorter, symptom, twins);
       }
       if (own.hits() == 1 && candidate.used(shorter) < SHORTER_TRIES) {
         return new Inquiry(attribution, own, earlier, next(BuildRole.CANDIDATE, shorter, symptom));
@@ -140,11 +207,18 @@ final class Experiment {
         attribution, own, earlier, next(comparison.nextTurn(own, earlier), kind, symptom));
   }
 
+  private long triesForAFirstLoss(String kind) {
+    long own = simulatedKinds(cluster(kind)).stream().mapToLong(candidate::complete).sum();
+    return isSimulated(kind)
+        ? Math.clamp(FIRST_LOSS_FACTOR * own, TRIES_FOR_A_FIRST_LOSS, MAX_TRIES_FOR_A_FIRST_LOSS)
+        : TRIES_FOR_A_FIRST_LOSS;
+  }
+
   /** Returns whether a plain message was lost in a cluster in which the baseline never lost one. */
   boolean isNewKindOfLoss(String kind, Symptom symptom) {
     String cluster = cluster(kind);
     return symptom.harm() == Harm.PLAIN_LOSS
-        && baseline.all().stream()
+        && baseline.undamaged().stream()
             .filter(one -> one.id().cluster().equals(cluster))
             .flatMap(one -> one.occurrences().stream())
             .noneMatch(one -> one.symptom().harm() == Harm.PLAIN_LOSS);
@@ -170,10 +244,17 @@ final class Experiment {
           ? worse
           : new Inquiry(Attribution.NEEDS_TRIALS, worse.candidate, worse.baseline, next);
     }
-    boolean alike =
-        controls.hits() == controls.size()
-            && comparison(kind).attribute(worse.candidate, controls, 0) == Attribution.INHERITED;
-    return alike ? new Inquiry(Attribution.INHERITED, worse.candidate, controls, List.of()) : worse;
+    if (controls.hits() == 0) {
+      return worse;
+    }
+    // The baseline has it too on this machine, so its older tries no longer count.
+    BuildComparison comparison = comparison(kind);
+    Attribution today = comparison.attribute(worse.candidate, controls, 0);
+    List<TryRequest> next =
+        today == Attribution.NEEDS_TRIALS
+            ? next(comparison.nextTurn(worse.candidate, controls), kind, symptom)
+            : List.of();
+    return new Inquiry(today, worse.candidate, controls, next);
   }
 
   private List<TryRequest> next(BuildRole role, String kind, Symptom symptom) {

@@ -175,7 +175,11 @@ public final class Gate {
           }
         });
     // Behaviour that the baseline shares is no news.
-    findings.removeIf(one -> one.symptom().harm() == Harm.BEHAVIOUR && one.standing().leavesOpen());
+    findings.removeIf(
+        one ->
+            one.symptom().harm() == Harm.BEHAVIOUR
+                && one.standing().leavesOpen()
+                && one.standing() != Standing.RARE);
     findings.sort(
         Comparator.comparing(Finding::standing).thenComparing(one -> one.symptom().harm()));
     List<TryResult> tries =
@@ -233,14 +237,13 @@ public final class Gate {
     if (accepted || plan.baseline() == BaselineSource.NONE) {
       Samples own = Samples.of(candidate.of(shown.kind), symptom);
       Standing standing = accepted ? Standing.ACCEPTED : closing;
-      return new Finding(
-          first, witness.id(), own, new Samples(List.of()), null, acceptance, standing);
+      return new Finding(first, witness.id(), own, Samples.NONE, null, acceptance, standing);
     }
     Inquiry inquiry = experiment.examine(shown.kind, symptom, simulatedKind(demand));
     comparisons.computeIfAbsent(rule, _ -> new ArrayList<>()).addAll(inquiry.next());
     Standing standing =
         switch (inquiry.attribution()) {
-          case REGRESSION, LARGER -> Standing.BROKEN;
+          case REGRESSION, LARGER, SPREAD -> Standing.BROKEN;
           case NEEDS_TRIALS -> Standing.UNDECIDED;
           case TOO_RARE ->
               experiment.isNewKindOfLoss(shown.kind, symptom) ? Standing.BROKEN : Standing.RARE;

@@ -2,6 +2,7 @@ package org.ordeal.gate;
 
 import com.google.common.math.Quantiles;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The amounts of one symptom in the tries of one kind and build. Immutable.
@@ -9,6 +10,8 @@ import java.util.List;
  * @param amounts in the order of the tries; 0 for a try without the symptom
  */
 public record Samples(List<Long> amounts) {
+
+  static final Samples NONE = new Samples(List.of());
 
   public Samples {
     amounts = List.copyOf(amounts);
@@ -37,6 +40,10 @@ public record Samples(List<Long> amounts) {
     return hits() == 0
         ? 0
         : Quantiles.median().compute(amounts.stream().filter(amount -> amount > 0).toList());
+  }
+
+  Samples plus(Samples others) {
+    return new Samples(Stream.concat(amounts.stream(), others.amounts.stream()).toList());
   }
 
   /** Returns the same tries, in which only an amount above a limit counts. */

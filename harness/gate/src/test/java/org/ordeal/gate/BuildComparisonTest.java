@@ -1,8 +1,10 @@
 package org.ordeal.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -155,6 +157,87 @@ class BuildComparisonTest {
         };
 
     assertThat(closedShare("ten times the loss", storedTries, worse)).isGreaterThanOrEqualTo(0.9);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0.3, 0.9", "20, 0.15, 0.75"})
+  void shouldAddUpANewSymptomThatIsRareUnderEachFault(int storedTries, double rate, double power) {
+    FakeBuild worse =
+        (kind, random) -> {
+          List<Occurrence> shown = inherited(kind, random);
+          if (random.nextDouble() < rate) {
+            shown.add(FakeGate.shown("new", Harm.VIOLATION, 1));
+          }
+          return shown;
+        };
+
+    assertThat(closedShare("a new symptom everywhere at the rate " + rate, storedTries, worse))
+        .isGreaterThanOrEqualTo(power);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0.8", "20, 0.95"})
+  void shouldFindAnOccasionalLossThatHasBecomeTheRule(int storedTries, double power) {
+    FakeBuild worse =
+        (kind, random) -> {
+          List<Occurrence> shown = inherited(kind, random);
+          if (kind.equals("kind 3")) {
+            Occurrence occasional = FakeGate.shown("rate 0.1", Harm.PLAIN_LOSS, noisy(40, random));
+            shown.removeIf(one -> one.symptom().equals(occasional.symptom()));
+            shown.add(occasional);
+          }
+          return shown;
+        };
+
+    assertThat(closedShare("a loss of one try in ten, in every try", storedTries, worse))
+        .isGreaterThanOrEqualTo(power);
+  }
+
+  @Test
+  void shouldSeldomCloseForASymptomOfABusyMachine() {
+    FakeBuild busy =
+        (_, random) ->
+            random.nextDouble() < 0.6
+                ? List.of(FakeGate.shown("not-serving", Harm.VIOLATION, 1))
+                : List.of();
+
+    long closed =
+        IntStream.range(0, GATES)
+            .mapToObj(seed -> new FakeGate(new SplittableRandom(seed).nextLong()))
+            .map(gate -> gate.rule("real", Repetition.TIMED, 1).stored((_, _) -> List.of(), 20))
+            .filter(gate -> !gate.play(busy, busy).open())
+            .count();
+
+    System.out.printf("equal builds on a busy machine: %d of %d gates closed%n", closed, GATES);
+    assertThat(closed).isLessThanOrEqualTo(GATES / 10);
+  }
+
+  @Test
+  void shouldSeldomCloseForAFirstLossThatBothBuildsHave() {
+    FakeBuild both =
+        (_, random) ->
+            random.nextDouble() < 0.015
+                ? List.of(FakeGate.shown("lost", Harm.PLAIN_LOSS, 1))
+                : List.of();
+    int closed = 0;
+    for (int seed = 0; seed < GATES; seed++) {
+      FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
+      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 2));
+      closed += gate.play(both, both).open() ? 0 : 1;
+    }
+
+    System.out.printf(
+        "equal builds whose only loss is rare: %d of %d gates closed%n", closed, GATES);
+    assertThat(closed).isLessThanOrEqualTo(GATES * 15 / 100);
+  }
+
+  @Test
+  void shouldNotPoolKindsWithOtherRates() {
+    var common = new SamplePair(new Samples(List.of(1L, 1L)), new Samples(List.of(0L)));
+    var never =
+        new SamplePair(new Samples(List.of(0L, 0L)), new Samples(Collections.nCopies(200, 0L)));
+
+    assertThat(SamplePair.chance(List.of(common, never, common))).isCloseTo(1 / 9.0, within(1e-9));
   }
 
   @Test

@@ -113,14 +113,16 @@ class GateTest {
   @ParameterizedTest
   @CsvSource({
     // candidate: real, simulated; baseline: real, simulated; the row; real tries of the baseline
-    "20, 20, 20, 20, INHERITED, false",
+    "20, 20, 20, 20, INHERITED, true",
+    "20, 20, 0, 20, BROKEN, true",
+    "100, 40, 12, 40, BROKEN, true",
     "20, 20, 0, 0, BROKEN, false",
     "20, 0, 0, 0, BROKEN, true",
     "20, 0, 20, 0, INHERITED, true",
     "200, 20, 20, 20, BROKEN, true",
     "20, 0, 0, 20, BROKEN, true"
   })
-  void shouldCompareInTheSimulationOnlyWhatItShowsAsARealClusterDoes(
+  void shouldLetTheSimulationBlameButNeverExcuseARealCluster(
       long real,
       long simulated,
       long oldReal,
@@ -145,6 +147,25 @@ class GateTest {
 
     assertThat(standing(new FakeGate(1).ruleOfBothRuntimes().play(worse, SOUND)))
         .isEqualTo(Standing.BROKEN);
+  }
+
+  @Test
+  void shouldTakeASimulatedLossOfTheBaselineAsThePrecedentOfOneRealLoss() {
+    FakeBuild seldom = once(Harm.PLAIN_LOSS);
+    FakeGate both = new FakeGate(1).ruleOfBothRuntimes();
+
+    GateDecision decision =
+        both.play(
+            (kind, random) -> (kind.equals("real") ? seldom : SOUND).run(kind, random),
+            losing(0, 1));
+
+    assertThat(standing(decision)).isEqualTo(Standing.INHERITED);
+    assertThat(both.candidate).filteredOn(one -> one.id().kind().equals("real")).hasSize(2);
+  }
+
+  @Test
+  void shouldShowABehaviourThatIsTooRareToAttribute() {
+    assertThat(standing(gate.play(once(Harm.BEHAVIOUR), SOUND))).isEqualTo(Standing.RARE);
   }
 
   private static FakeBuild losing(long real, long simulated) {

@@ -132,8 +132,7 @@ public final class SummaryWriter {
     }
     if (tables.size() <= MAX_TABLES) {
       for (SummaryRun run : tables) {
-        lines.addAll(
-            List.of("", "Acknowledgements (%s, %s):".formatted(run.cluster(), run.flush())));
+        lines.addAll(List.of("", "Acknowledgements (%s, %s):".formatted(run.title(), run.flush())));
         lines.addAll(run.results().acknowledgements().lines());
       }
     }

@@ -261,11 +261,7 @@ final class GuaranteePlanner {
             .toList();
     List<RequiredFault> real = new ArrayList<>(faults);
     real.removeAll(simulated);
-    List<RequiredFault> twins = List.of();
-    if (context.realClusters().add(cluster.topology())) {
-      List<RequiredFault> basic = basicFaults(simulated);
-      twins = basic.isEmpty() && real.isEmpty() ? List.of(simulated.getFirst()) : basic;
-    }
+    List<RequiredFault> twins = twins(simulated, real);
     for (RequiredFault fault : simulated) {
       if (!twins.contains(fault) || wide().tries() > 1 || wide().trials() > 1) {
         planSimulated(fault);
@@ -277,6 +273,16 @@ final class GuaranteePlanner {
     if (!real.isEmpty()) {
       planTogether(real);
     }
+  }
+
+  /** Returns the simulated faults that get a real cluster, because no earlier rule's did. */
+  private List<RequiredFault> twins(List<RequiredFault> simulated, List<RequiredFault> real) {
+    Set<String> planned = context.realClusters().get(cluster.topology());
+    real.forEach(fault -> planned.add(fault.toString()));
+    List<RequiredFault> basic = basicFaults(simulated);
+    List<RequiredFault> wanted =
+        basic.isEmpty() && planned.isEmpty() ? List.of(simulated.getFirst()) : basic;
+    return wanted.stream().filter(fault -> planned.add(fault.toString())).toList();
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.ordeal.suite.policy;
 
+import com.google.common.collect.SetMultimap;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.ordeal.suite.Testbed;
  * @param system null if nothing tells it, or its files are gone
  * @param baseline null unless it can be started
  * @param simulates tells whether the simulation can make a run
- * @param realClusters the topologies for which some rule has already planned real faults
+ * @param realClusters by topology, the faults that some rule has already given a real cluster
  * @param tables the clusters for which some rule has already planned the table of acknowledgements
  */
 public record PlanContext(
@@ -30,7 +31,7 @@ public record PlanContext(
     @Nullable BuildName baseline,
     Predicate<RunSpec> simulates,
     LikeReader like,
-    Set<Topology> realClusters,
+    SetMultimap<Topology, String> realClusters,
     Set<Servers> tables) {
 
   /** A system, and the digest of its files. */

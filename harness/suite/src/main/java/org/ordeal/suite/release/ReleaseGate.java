@@ -3,6 +3,7 @@ package org.ordeal.suite.release;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.HashMultimap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +177,7 @@ public final class ReleaseGate {
                 : null,
             environment.simulates(),
             environment.like(),
-            new HashSet<>(),
+            HashMultimap.create(),
             new HashSet<>());
     List<PolicyRule> others =
         request.policy().rules().stream()

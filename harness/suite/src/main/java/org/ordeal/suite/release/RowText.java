@@ -256,6 +256,8 @@ final class RowText {
         + switch (finding.attribution()) {
           case null -> "";
           case REGRESSION -> "; %s: a regression".formatted(baseline);
+          case SPREAD ->
+              "; %s: a regression, as the trials of all faults show together".formatted(baseline);
           case LARGER ->
               (finding.symptom().fault().equals(ImageScenario.FAULT)
                       ? "; a regression: in %.0f %% of the images, and in %.0f %% on the baseline (medians)"

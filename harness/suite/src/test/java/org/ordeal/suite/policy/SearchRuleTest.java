@@ -3,6 +3,7 @@ package org.ordeal.suite.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.HashMultimap;
 import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,12 @@ class SearchRuleTest {
         .getLast()
         .plan(
             new PlanContext(
-                "reference", null, _ -> simulates, noFiles, new HashSet<>(), new HashSet<>()));
+                "reference",
+                null,
+                _ -> simulates,
+                noFiles,
+                HashMultimap.create(),
+                new HashSet<>()));
   }
 
   @Test

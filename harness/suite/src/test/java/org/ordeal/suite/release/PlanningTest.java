@@ -132,6 +132,16 @@ class PlanningTest {
             holds -> assertThat(holds).endsWith("table of acknowledgements"));
   }
 
+  @Test
+  void shouldGiveABasicFaultItsRealClusterInWhicheverRuleItStands() {
+    String policy =
+        "guarantees: [{topology: single, faults: [pause]}, {topology: single, faults: [kill]}]";
+
+    assertThat(simulating(GateSetup.of(policy)).testing(APACHE).decide(store).json().lacking())
+        .extracting(LackingTry::description)
+        .anyMatch(one -> one.contains("real cluster") && one.endsWith("under kill"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
