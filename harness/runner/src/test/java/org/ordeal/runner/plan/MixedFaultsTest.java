@@ -95,6 +95,7 @@ class MixedFaultsTest {
         .filteredOn(name -> drawn.stream().noneMatch(entry -> entry.fault().equals(name)))
         .containsExactlyInAnyOrder(
             "idle",
+            "log-expiry",
             "thread-error",
             "thread-pause",
             "bit-flip",
