@@ -62,7 +62,7 @@ public class Testbed {
   private final Map<String, SystemUnderTest> instrumented = new ConcurrentHashMap<>();
   private Progress progress;
   private List<Note> notes = List.of();
-  private Capacity capacity = Capacity.SERIAL;
+  private MachineCapacity capacity = MachineCapacity.SERIAL;
 
   /** Creates a testbed that prints only the verdicts of rounds. */
   public Testbed(Consumer<String> output, Interruption interruption) {
@@ -77,14 +77,14 @@ public class Testbed {
     return this;
   }
 
-  /** Runs as many jobs side by side as a machine has the {@link Capacity} for. */
+  /** Runs as many jobs side by side as a machine has the {@link MachineCapacity} for. */
   public Testbed sideBySide(int processors, long freeMebibytes) {
-    capacity = new Capacity(processors, freeMebibytes);
+    capacity = new MachineCapacity(processors, freeMebibytes);
     // The counters of several runs cannot share one line.
     return capacity.atOnce(Footprint.CLUSTER) == 1 ? this : showing(Progress.onlyVerdicts(output));
   }
 
-  public Capacity capacity() {
+  public MachineCapacity capacity() {
     return capacity;
   }
 

@@ -150,7 +150,9 @@ public final class TrialSpace {
     }
     Map<String, String> properties =
         new TreeMap<>(drawSettings(Testbed.plan(bare), focus, random.split("settings")));
-    if (properties.containsKey(ACTING_MASTER) || (shape.nextInt(4) == 0 && mayAct(bare))) {
+    boolean wanted = properties.remove(ACTING_MASTER) != null || shape.nextInt(3) == 0;
+    properties.keySet().removeAll(companions(ACTING_MASTER).keySet());
+    if (wanted && mayAct(bare)) {
       properties.put(ACTING_MASTER, "true");
       properties.putAll(companions(ACTING_MASTER));
       // Such a slave hands its due messages to another group.

@@ -3,8 +3,8 @@ package org.ordeal.suite.release;
 import java.util.List;
 import org.ordeal.gate.TryRequest;
 import org.ordeal.gate.TryRequest.BuildRole;
-import org.ordeal.suite.Capacity;
 import org.ordeal.suite.Footprint;
+import org.ordeal.suite.MachineCapacity;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.trial.Scenario;
 
@@ -42,7 +42,7 @@ record MissingTry(BuildGate gate, TryRequest request) {
 
   /** Returns the rough minutes of some tries on a machine. */
   static long minutes(List<MissingTry> tries, Testbed testbed) {
-    Capacity capacity = testbed.capacity();
+    MachineCapacity capacity = testbed.capacity();
     double real = seconds(tries, Footprint.CLUSTER) / capacity.atOnce(Footprint.CLUSTER);
     double beside = real * capacity.simulatedBeside(capacity.atOnce(Footprint.CLUSTER));
     double simulated =

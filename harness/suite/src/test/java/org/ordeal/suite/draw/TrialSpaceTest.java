@@ -129,9 +129,9 @@ class TrialSpaceTest {
     assertThat(setting(trials, "mappedFileSizeCommitLog")).isBetween(20L, 55L);
     assertThat(trials)
         .filteredOn(run -> run.cluster().properties().containsKey("enableSlaveActingMaster"))
-        .noneMatch(run -> run.cluster().topology().elects())
+        .allMatch(run -> run.cluster().topology().hasFixedMaster() && run.cluster().groupSize() > 1)
         .allMatch(run -> run.cluster().properties().containsKey("enableRemoteEscape"))
-        .anyMatch(run -> run.cluster().groups() == 2 && run.cluster().groupSize() > 1);
+        .anyMatch(run -> run.cluster().groups() == 2);
     assertThat(trials).anyMatch(run -> run.cluster().logStart() > Integer.MAX_VALUE);
     assertThat(setting(trials, "enableAcceleratedRecovery"))
         .isGreaterThan(2 * setting(trials, "writeWithoutMmap"));

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CapacityTest {
+class MachineCapacityTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -25,6 +25,6 @@ class CapacityTest {
   void shouldHoldOnlyJobsForWhichThereAreProcessorsAndMemory(
       int processors, long mebibytes, String jobs, boolean held) {
     List<Footprint> footprints = Stream.of(jobs.split(" ")).map(Footprint::valueOf).toList();
-    assertThat(new Capacity(processors, mebibytes).holds(footprints)).isEqualTo(held);
+    assertThat(new MachineCapacity(processors, mebibytes).holds(footprints)).isEqualTo(held);
   }
 }

@@ -12,10 +12,10 @@ import org.ordeal.cluster.simulation.worker.WorkerPool;
  *
  * @param processors at least 1
  */
-public record Capacity(int processors, long freeMebibytes) {
+public record MachineCapacity(int processors, long freeMebibytes) {
 
   /** One job at a time. */
-  static final Capacity SERIAL = new Capacity(1, 0);
+  static final MachineCapacity SERIAL = new MachineCapacity(1, 0);
 
   private static final int CLUSTER_PROCESSORS = 3;
   private static final long CLUSTER_MEBIBYTES = 4_096;
