@@ -129,9 +129,8 @@ class TrialSpaceTest {
     assertThat(setting(trials, "mappedFileSizeCommitLog")).isBetween(20L, 55L);
     assertThat(trials)
         .filteredOn(run -> run.cluster().properties().containsKey("enableSlaveActingMaster"))
-        .allMatch(run -> run.cluster().topology().hasFixedMaster() && run.cluster().groupSize() > 1)
-        .allMatch(run -> run.cluster().properties().containsKey("enableRemoteEscape"))
-        .anyMatch(run -> run.cluster().groups() == 2);
+        .allMatch(
+            run -> run.cluster().topology().hasFixedMaster() && run.cluster().groupSize() > 1);
     assertThat(trials).anyMatch(run -> run.cluster().logStart() > Integer.MAX_VALUE);
     assertThat(setting(trials, "enableAcceleratedRecovery"))
         .isGreaterThan(2 * setting(trials, "writeWithoutMmap"));
@@ -160,6 +159,16 @@ class TrialSpaceTest {
         .hasSizeGreaterThan(7);
     assertThat(draw(new TrialSpace(APACHE, SETTINGS, changes, single), 5))
         .allMatch(run -> run.cluster().topology() == Topology.SINGLE);
+  }
+
+  @Test
+  void shouldGiveASlaveThatActsAsMasterASecondGroup() {
+    var limits = new SpaceLimits(List.of(Topology.SYNC_MASTER), Map.of());
+
+    assertThat(draw(new TrialSpace(APACHE, SETTINGS, CodeChanges.NONE, limits), 10))
+        .filteredOn(run -> run.cluster().properties().containsKey("enableSlaveActingMaster"))
+        .allMatch(run -> run.cluster().properties().containsKey("enableRemoteEscape"))
+        .anyMatch(run -> run.cluster().groups() == 2);
   }
 
   @Test
