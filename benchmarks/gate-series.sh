@@ -12,7 +12,7 @@
 #
 # Default: all three. The builds share the baseline's results, so the first takes longest. Give the same OUT
 # again to go on after an interruption; a build that has its line is never tried again.
-# A line also has the processor seconds of the gate, and of all other jobs meanwhile. LOOPS=0 starts no loops.
+# BUSY_EVERY=N gives the loops to every Nth harmless build instead.
 set -euo pipefail
 [ $# -ge 1 ] || { echo "Usage: gate-series.sh OUT [harmless|forks|releases]... [-- OPTIONS OF THE GATE]" >&2; exit 64; }
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"
@@ -25,14 +25,9 @@ options=("$@")
 [ ${#series[@]} -gt 0 ] || series=(harmless forks releases)
 commit="$(git -C "$root" describe --always --dirty)"
 mkdir -p "$out/gate-baseline"
-[ -f "$out/series.tsv" ] || printf 'build\texpected\tgate\tseconds\tprocessor\tothers\tcommit\n' >"$out/series.tsv"
+[ -f "$out/series.tsv" ] || printf 'build\tmachine\texpected\tgate\tseconds\tcommit\n' >"$out/series.tsv"
 
 has_line() { cut -f 1 "$out/series.tsv" | grep -qxF "$1"; }
-
-machine_seconds() { awk -v tick="$(getconf CLK_TCK)" '$1 == "cpu" { print int(($2 + $3 + $4) / tick) }' /proc/stat; }
-
-# Of the processes that have ended below this one.
-own_seconds() { awk -v tick="$(getconf CLK_TCK)" '{ print int(($16 + $17) / tick) }' "/proc/$1/stat"; }
 
 gate() ( # name, quiet or busy, expected outcome, system, options of --init and --run
   name="$1" machine="$2" expected="$3" system="$4"
@@ -44,20 +39,17 @@ gate() ( # name, quiet or busy, expected outcome, system, options of --init and 
   [ -f ordeal-policy.yaml ] || "$root/ordeal" gate --init --system "$system" >output
   trap 'jobs -p | xargs -r kill' EXIT
   if [ "$machine" = busy ]; then
-    for _ in $(seq "${LOOPS:-$(nproc)}"); do
+    for _ in $(seq "$(nproc)"); do
       timeout 2h sh -c 'while :; do :; done' &
     done
   fi
-  shell=$BASHPID
-  SECONDS=0 code=0 own="$(own_seconds "$shell")" all="$(machine_seconds)"
+  SECONDS=0 code=0
   "$root/ordeal" gate --run --system "$system" --store store "$@" "${options[@]}" >>output 2>&1 || code=$?
   [ "$code" -le 1 ] || { tail -n 5 output >&2; exit "$code"; } # no decision
   # Only a failure is a catch: a gate also closes for lack of results.
   outcome=unknown
   if [ "$code" -eq 0 ]; then outcome=open; elif grep -q '<failure' store/junit.xml; then outcome=closed; fi
-  own=$(($(own_seconds "$shell") - own)) all=$(($(machine_seconds) - all))
-  printf '%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$name" "$expected" "$outcome" "$SECONDS" "$own" "$((all - own))" "$commit" |
-    tee -a "$out/series.tsv"
+  printf '%s\t%s\t%s\t%s\t%s\t%s\n' "$name" "$machine" "$expected" "$outcome" "$SECONDS" "$commit" | tee -a "$out/series.tsv"
 )
 
 fork() { # file of the set, name, quiet or busy, expected outcome, options of --run
@@ -72,7 +64,7 @@ for one in "${series[@]}"; do
     harmless)
       for i in $(seq 20); do
         machine=quiet
-        [ $((i % 4)) -ne 0 ] || machine=busy
+        [ $((i % ${BUSY_EVERY:-4})) -ne 0 ] || machine=busy
         fork "$root/benchmarks/forks/harmless.yaml" "harmless-$i" "$machine" open
       done
       ;;
@@ -93,4 +85,4 @@ for one in "${series[@]}"; do
     *) echo "There is no series called '$one'." >&2; exit 64 ;;
   esac
 done
-awk -F '\t' 'NR > 1 { all[$2]++; right[$2] += $2 == $3 } END { for (e in all) printf "%s as expected: %d of %d\n", e, right[e], all[e] }' "$out/series.tsv"
+awk -F '\t' 'NR > 1 { all[$3]++; right[$3] += $3 == $4 } END { for (e in all) printf "%s as expected: %d of %d\n", e, right[e], all[e] }' "$out/series.tsv"
