@@ -47,7 +47,15 @@ final class Experiment {
    * @param next the tries to make; none if it is decided, or cannot go on
    */
   record Inquiry(
-      Attribution attribution, Samples candidate, Samples baseline, List<TryRequest> next) {}
+      Attribution attribution, Samples candidate, Samples baseline, List<TryRequest> next) {
+
+    /** Is least for what may close the gate soonest. The baseline's first try may settle much. */
+    double rank() {
+      return baseline.size() == 0
+          ? 0
+          : SamplePair.chance(List.of(new SamplePair(candidate, baseline)));
+    }
+  }
 
   private final GatePlan plan;
   private final BuildTries candidate;

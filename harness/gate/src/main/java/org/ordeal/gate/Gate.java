@@ -45,7 +45,7 @@ public final class Gate {
   private final Experiment experiment;
 
   /** By rule, in the order of the plan. */
-  private final Map<String, List<TryRequest>> comparisons = new LinkedHashMap<>();
+  private final Map<String, List<Inquiry>> comparisons = new LinkedHashMap<>();
 
   private Gate(GatePlan plan, List<TryResult> candidateTries, List<TryResult> baselineTries) {
     this.plan = plan;
@@ -108,7 +108,10 @@ public final class Gate {
     List<TryRequest> requests = new ArrayList<>();
     byRule.forEach(
         (rule, missing) -> {
-          missing.addAll(comparisons.getOrDefault(rule, List.of()));
+          comparisons.getOrDefault(rule, List.of()).stream()
+              .filter(one -> !one.next().isEmpty())
+              .sorted(Comparator.comparingDouble(Inquiry::rank))
+              .forEach(one -> missing.addAll(one.next()));
           // A simulated try gives its answer in seconds.
           missing.sort(Comparator.comparing(one -> plan.kind(one.kind()).repetition()));
           requests.addAll(missing);
@@ -240,7 +243,7 @@ public final class Gate {
       return new Finding(first, witness.id(), own, Samples.NONE, null, acceptance, standing);
     }
     Inquiry inquiry = experiment.examine(shown.kind, symptom, simulatedKind(demand));
-    comparisons.computeIfAbsent(rule, _ -> new ArrayList<>()).addAll(inquiry.next());
+    comparisons.computeIfAbsent(rule, _ -> new ArrayList<>()).add(inquiry);
     Standing standing =
         switch (inquiry.attribution()) {
           case REGRESSION, LARGER, SPREAD -> Standing.BROKEN;

@@ -164,6 +164,20 @@ class GateTest {
   }
 
   @Test
+  void shouldCompareTheLikeliestRegressionOfARuleFirst() {
+    FakeGate two = new FakeGate(1).rule("a", Repetition.EXACT, 2).rule("b", Repetition.EXACT, 2);
+    two.demands.replaceAll(one -> new Demand("rule", "kill", one.kinds(), one.quotas(), true));
+    two.stored(SOUND, 1);
+    for (int i = 0; i < 2; i++) {
+      List<Occurrence> lost = LOSING.run("", new Random(1));
+      two.candidate.add(two.result("a", i, i, TryState.COMPLETE, i == 0 ? lost : List.of()));
+      two.candidate.add(two.result("b", i, i, TryState.COMPLETE, lost));
+    }
+
+    assertThat(two.decide().useful()).extracting(TryRequest::kind).startsWith("b", "a");
+  }
+
+  @Test
   void shouldShowABehaviourThatIsTooRareToAttribute() {
     assertThat(standing(gate.play(once(Harm.BEHAVIOUR), SOUND))).isEqualTo(Standing.RARE);
   }
