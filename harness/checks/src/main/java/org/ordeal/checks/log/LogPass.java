@@ -366,7 +366,8 @@ final class LogPass {
     int at = read.completedAt();
     var beyond = new Disappearance(proof.invokedAt(), proof.position(), proof.position(), at);
     Suspects explaining = faults().explain(kind, read.key(), beyond);
-    Sighting first = queue(read).latest(end);
+    // A message that took the offset while the read was under way is not the one that it missed.
+    Sighting first = queue(read).latestBefore(end, read.invokedAt());
     if (first != null) {
       explaining.and(explain(kind, first, at));
     }

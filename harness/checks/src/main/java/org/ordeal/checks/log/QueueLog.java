@@ -56,6 +56,14 @@ final class QueueLog {
     return retold.getOrDefault(offset, told.get(offset));
   }
 
+  /** The same without the events from a position on. */
+  @Nullable Sighting latestBefore(long offset, int position) {
+    return Stream.of(retold.get(offset), told.get(offset))
+        .filter(seen -> seen != null && seen.completedAt() < position)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Returns the offsets of a table, in rising order. */
   static long[] offsets(LongObjectHashMap<Sighting> table) {
     return Arrays.stream(table.keys().toArray()).sorted().toArray();

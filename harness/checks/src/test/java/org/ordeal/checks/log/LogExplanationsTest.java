@@ -2,6 +2,7 @@ package org.ordeal.checks.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -267,6 +268,27 @@ class LogExplanationsTest {
     // The end of before the fault may be lost, but not that of after it.
     CheckResult result = history.maxOffset(1).maxOffset(2).maxOffset(1).log();
     assertExplained(result, AnomalyKind.END_OFFSET_REGRESSION, 2, 3);
+  }
+
+  /** The offset of a lost message is used again, during a question about it or before. */
+  @ParameterizedTest
+  @CsvSource({"read, true", "read, false", "max-offset, true", "max-offset, false"})
+  void shouldNotMissAMessageThatWasSentDuringTheRead(String question, boolean during) {
+    boolean read = question.equals("read");
+    LogHistory history = fault(new LogHistory().sent("a", 0).sent("b", 1), "power-loss");
+    Object empty = Arrays.asList(1L, null);
+    if (!during) {
+      history.sent("c", 1);
+    }
+    history.invoke(900, question, read ? empty : null, "n0");
+    if (during) {
+      history.sent("c", 1);
+    }
+
+    CheckResult result = history.ok(900, read ? empty : 1L).finalRead("n0", "a", "c").log();
+
+    AnomalyKind kind = read ? AnomalyKind.STALE_READ : AnomalyKind.END_OFFSET_REGRESSION;
+    assertExplained(result, kind, 0, during ? 0 : 1);
   }
 
   @Test
