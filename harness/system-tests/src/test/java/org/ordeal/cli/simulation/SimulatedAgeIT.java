@@ -65,7 +65,7 @@ class SimulatedAgeIT {
             """
             "workload": "application", "shape": {"features": "timers,transactions,retries,pop"}""",
             """
-            [{"fault": "log-expiry", "durationMillis": 1000}],
+            [{"fault": "log-expiry:all", "durationMillis": 1000}],
             [{"fault": "restart:all"}]""");
 
     assertThat(trial.results().verdict()).as(trial.command().output()).isEqualTo(Verdict.PASS);
