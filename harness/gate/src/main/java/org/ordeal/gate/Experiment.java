@@ -87,7 +87,7 @@ final class Experiment {
 
   /**
    * Examines a symptom. Simulated tries take seconds, so they come first: they can show that the
-   * symptom of a real cluster is a regression, or that it has a precedent. They never excuse it,
+   * symptom of a real cluster is a regression, or that it has a precedent. They never settle it,
    * for the model may be wrong.
    *
    * @param simulated the kind that simulates the same fault on the same cluster; null for none
