@@ -8,6 +8,7 @@ import eu.maveniverse.maven.mima.runtime.standalonestatic.StandaloneStaticRuntim
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
 import org.apache.maven.settings.Settings;
@@ -35,6 +36,12 @@ import org.ordeal.model.failure.UsageException;
  */
 final class MavenRepositories implements AutoCloseable {
 
+  /**
+   * The priority of the manager that notes where each file came from; NaN switches it off. Maven
+   * 3.10 writes these notes in a form that this resolver takes for another repository.
+   */
+  private static final String ORIGINS = "aether.priority.EnhancedLocalRepositoryManagerFactory";
+
   private final Context maven;
   private final List<RemoteRepository> repositories;
 
@@ -58,6 +65,7 @@ final class MavenRepositories implements AutoCloseable {
                     .withEffectiveSettings(settings)
                     .withMavenUserHomeOverride(MavenOptions.userFolder())
                     .userProperties(options.properties())
+                    .configProperties(Map.of(ORIGINS, "NaN"))
                     .withActiveProfileIds(
                         profiles.stream().filter(id -> !id.startsWith("!")).toList())
                     .withInactiveProfileIds(

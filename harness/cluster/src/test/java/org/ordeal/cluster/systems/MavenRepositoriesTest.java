@@ -115,6 +115,19 @@ class MavenRepositoriesTest {
   }
 
   @Test
+  void shouldUseOfflineWhatMavenHasFetched() throws IOException {
+    settings(".m2/settings.xml", "good", "");
+    Path jar = fetch();
+    String name = jar.getFileName().toString().replace(".jar", "");
+    // Maven 3.10 adds a digest of the repository's address to its id.
+    Files.writeString(
+        jar.resolveSibling("_remote.repositories"),
+        "%1$s.jar>m-8fac3ebd=\n%1$s.pom>m-8fac3ebd=\n".formatted(name));
+    settings(".m2/settings.xml", "good", "<offline>true</offline>");
+    assertThat(fetch()).isEqualTo(jar);
+  }
+
+  @Test
   void shouldKeepNothingWithAWrongChecksum() throws IOException {
     settings(".m2/settings.xml", "corrupt", "");
 
