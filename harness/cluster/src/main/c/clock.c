@@ -23,7 +23,6 @@
 #include <fcntl.h>
 #include <netdb.h>
 #include <netinet/in.h>
-#include <stddef.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
@@ -35,26 +34,27 @@
 extern char *getenv(const char *name);
 
 /* In libdl before glibc 2.34, which every JVM loads; without it each reading is a system call. */
-extern void *dlsym(void *handle, const char *name) __attribute__((weak));
+[[gnu::weak]] extern void *dlsym(void *handle, const char *name);
 
 enum { OFFSET, DRIFT, SINCE, READS, MAPPED, LENGTH };
 
-#define SECOND 1000000000LL
+static constexpr long long SECOND = 1'000'000'000;
 
 static long long unshifted[LENGTH];
 static long long *control = unshifted;
 static int (*read_clock)(clockid_t, struct timespec *);
 
-__attribute__((constructor)) static void load(void) {
-  if (dlsym != NULL) {
+[[gnu::constructor]]
+static void load(void) {
+  if (dlsym != nullptr) {
     read_clock = (int (*)(clockid_t, struct timespec *))dlsym((void *)-1L, "clock_gettime");
   }
   const char *path = getenv("ORDEAL_CLOCK");
-  int file = path == NULL ? -1 : open(path, O_RDWR);
+  int file = path == nullptr ? -1 : open(path, O_RDWR);
   if (file < 0) {
     return;
   }
-  void *page = mmap(NULL, sizeof unshifted, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+  void *page = mmap(nullptr, sizeof unshifted, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   close(file);
   if (page != MAP_FAILED) {
     control = page;
@@ -63,7 +63,7 @@ __attribute__((constructor)) static void load(void) {
 }
 
 static int read_real(clockid_t clock, struct timespec *time) {
-  return read_clock != NULL ? read_clock(clock, time) : (int)syscall(SYS_clock_gettime, clock, time);
+  return read_clock != nullptr ? read_clock(clock, time) : (int)syscall(SYS_clock_gettime, clock, time);
 }
 
 static long long monotonic(void) {
@@ -91,8 +91,7 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
   return result;
 }
 
-int gettimeofday(struct timeval *restrict time, void *restrict zone) {
-  (void)zone;
+int gettimeofday(struct timeval *restrict time, [[maybe_unused]] void *restrict zone) {
   struct timespec now;
   int result = clock_gettime(CLOCK_REALTIME, &now);
   time->tv_sec = now.tv_sec;
@@ -103,7 +102,7 @@ int gettimeofday(struct timeval *restrict time, void *restrict zone) {
 time_t time(time_t *seconds) {
   struct timespec now;
   clock_gettime(CLOCK_REALTIME, &now);
-  if (seconds != NULL) {
+  if (seconds != nullptr) {
     *seconds = now.tv_sec;
   }
   return now.tv_sec;
@@ -113,16 +112,16 @@ time_t time(time_t *seconds) {
 int bind_own(int socket, const struct sockaddr *address, socklen_t length) __asm__("bind");
 
 int bind_own(int socket, const struct sockaddr *address, socklen_t length) {
-  const char *own = address == NULL ? NULL : getenv("ORDEAL_BIND");
+  const char *own = address == nullptr ? nullptr : getenv("ORDEAL_BIND");
   struct sockaddr_in v4;
   struct sockaddr_in6 v6;
-  if (own != NULL && length == sizeof v4 && address->sa_family == AF_INET) {
+  if (own != nullptr && length == sizeof v4 && address->sa_family == AF_INET) {
     v4 = *(const struct sockaddr_in *)address;
     if (v4.sin_port != 0 && v4.sin_addr.s_addr == INADDR_ANY) {
       v4.sin_addr.s_addr = inet_addr(own);
       address = (const struct sockaddr *)&v4;
     }
-  } else if (own != NULL && length == sizeof v6 && address->sa_family == AF_INET6) {
+  } else if (own != nullptr && length == sizeof v6 && address->sa_family == AF_INET6) {
     v6 = *(const struct sockaddr_in6 *)address;
     if (v6.sin6_port != 0 && IN6_IS_ADDR_UNSPECIFIED(&v6.sin6_addr)) {
       v6.sin6_addr.s6_addr16[5] = 0xffff; /* ::ffff:a.b.c.d */
@@ -135,17 +134,17 @@ int bind_own(int socket, const struct sockaddr *address, socklen_t length) {
 
 /* Returns the address of a name in ORDEAL_HOSTS, as a part of the buffer; else the name. */
 static const char *look_up(const char *name, char *buffer, size_t size) {
-  const char *path = name == NULL ? NULL : getenv("ORDEAL_HOSTS");
-  int file = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
+  const char *path = name == nullptr ? nullptr : getenv("ORDEAL_HOSTS");
+  int file = path == nullptr ? -1 : open(path, O_RDONLY | O_CLOEXEC);
   if (file < 0) {
     return name;
   }
   ssize_t length = read(file, buffer, size - 1);
   close(file);
   buffer[length < 0 ? 0 : length] = 0;
-  for (char *line; (line = strsep(&buffer, "\n")) != NULL;) {
+  for (char *line; (line = strsep(&buffer, "\n")) != nullptr;) {
     const char *address = strsep(&line, " ");
-    if (line != NULL && strcmp(line, name) == 0) {
+    if (line != nullptr && strcmp(line, name) == 0) {
       return address;
     }
   }
@@ -154,7 +153,7 @@ static const char *look_up(const char *name, char *buffer, size_t size) {
 
 int getaddrinfo(const char *name, const char *service, const struct addrinfo *hints,
                 struct addrinfo **result) {
-  __typeof__(getaddrinfo) *next = dlsym == NULL ? NULL : dlsym((void *)-1L, "getaddrinfo");
+  typeof(getaddrinfo) *next = dlsym == nullptr ? nullptr : dlsym((void *)-1L, "getaddrinfo");
   char hosts[4096]; /* the largest cluster has 67 nodes */
-  return next == NULL ? EAI_FAIL : next(look_up(name, hosts, sizeof hosts), service, hints, result);
+  return next == nullptr ? EAI_FAIL : next(look_up(name, hosts, sizeof hosts), service, hints, result);
 }
