@@ -1,5 +1,5 @@
 // Build and unit tests, then the runs of the policy in shards over agents, then the gate.
-// Every agent needs a JDK 25, Maven and a C compiler; the shards also need /dev/fuse (ordeal doctor tells).
+// Every agent needs a JDK 25, Maven 3.10 and GCC 16; the shards also need /dev/fuse (ordeal doctor tells).
 pipeline {
   agent none
 

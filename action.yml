@@ -20,7 +20,7 @@ inputs:
     description: The directory of results. Those that are there already are not made again.
     default: ordeal-store
   archive:
-    description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source, with the JDK 25 that GitHub's runners have.
+    description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source, which needs a JDK 25, Maven 3.10 and GCC 16 on the runner.
     default: ""
   archive-sha256:
     description: SHA-256 of the archive, from the release's SHA256SUMS. Required with 'archive'.

@@ -83,36 +83,39 @@
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <clojure.version>1.12.7</clojure.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <fabric8.version>7.9.0</fabric8.version>
-    <googlejavaformat.version>1.35.0</googlejavaformat.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <clojure.version>1.12.8</clojure.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <fabric8.version>8.0.0</fabric8.version>
+    <!-- 2.0 has another style. -->
+    <googlejavaformat.version>1.37.0</googlejavaformat.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <hppc.version>0.10.0</hppc.version>
-    <jackson.version>2.23.0</jackson.version>
+    <hppc.version>0.13.0</hppc.version>
+    <jackson.version>2.23.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <javadiffutils.version>4.18</javadiffutils.version>
     <javassist.version>3.33.0-GA</javassist.version>
     <jib.version>0.28.1</jib.version>
     <jmh.version>1.37</jmh.version>
+    <!-- 1.10 adds a clause that restricts its use, and prints it in the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
+    <!-- The line of Maven's libraries that MIMA is built for, with plexus-utils 3. -->
     <maven.libraries.version>3.9.16</maven.libraries.version>
     <mima.version>2.4.48</mima.version>
-    <netty.version>4.1.141.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <pebble.version>4.2.1</pebble.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <pebble.version>4.2.2</pebble.version>
     <uplot.version>1.6.30</uplot.version>
     <picocli.version>4.7.7</picocli.version>
-    <rocketmq.version>5.5.0</rocketmq.version>
-    <rocketmq.grpc.version>5.1.0</rocketmq.grpc.version>
+    <rocketmq.version>5.5.1</rocketmq.version>
+    <rocketmq.grpc.version>5.2.2</rocketmq.grpc.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
   </properties>
@@ -130,6 +133,14 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- For Kubernetes' client. Ordeal's own files use Jackson 2, which also runs on Java 8. -->
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>3.3.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -199,7 +210,6 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <!-- Later versions need a newer Java than the checks do. -->
         <groupId>com.carrotsearch</groupId>
         <artifactId>hppc</artifactId>
         <version>${hppc.version}</version>
@@ -280,19 +290,24 @@
       <dependency>
         <groupId>com.alibaba.fastjson2</groupId>
         <artifactId>fastjson2</artifactId>
-        <version>2.0.66</version>
+        <version>2.0.67</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.14.1</version>
+        <version>1.17.1</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-api</artifactId>
-        <version>1.62.0</version>
+        <version>1.69.1</version>
       </dependency>
       <!-- Several libraries bring these. A release has one version of each: see harness/distribution. -->
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>3.1.1</version>
+      </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
@@ -326,7 +341,7 @@
       <dependency>
         <groupId>org.codehaus.plexus</groupId>
         <artifactId>plexus-utils</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -351,7 +366,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.53.0</version>
+        <version>${errorprone.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.j2objc</groupId>
@@ -399,7 +414,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -409,22 +424,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -433,10 +448,6 @@
           <configuration>
             <proc>none</proc>
             <compilerArgs>
-              <!-- For the compiler's own JVM, where Maven runs on an older JDK. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms256m</arg>
               <!-- Java 8 is obsolete, and RocketMQ is built with it. -->
               <arg>-Xlint:-options</arg>
             </compilerArgs>
@@ -445,7 +456,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
             <!-- These JVMs end before the optimizing compiler pays. -->
@@ -462,7 +473,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -483,23 +494,23 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
         </plugin>
         <plugin>
           <!-- With -Parchive: lists the libraries of the two programs of a release, in target/bom.json. -->
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
           <configuration>
             <outputFormat>json</outputFormat>
             <includeProvidedScope>false</includeProvidedScope>
@@ -519,21 +530,26 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Picks a JDK 25 wherever the machine keeps one, also when the java on the path is older.
-             It is not marked as thread-safe, but its one shared file, a cache of the JDKs, is written for
-             this project, before any module begins. So .mvn/jvm.config hides Maven's warning. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>Ordeal-needs-a-JDK-25-or-newer-installed-on-this-machine</id>
+            <id>tools</id>
+            <inherited>false</inherited>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,)</version>
-              <discoverToolchains>true</discoverToolchains>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Ordeal is built with a JDK 25 or newer: set JAVA_HOME to one.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Ordeal is built with Maven 3.10 or newer.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -653,7 +669,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Formatter, Error Prone, NullAway and coverage. Maven itself must run on JDK 25. -->
+      <!-- Formatter, Error Prone, NullAway and coverage. -->
       <id>analysis</id>
       <properties>
         <!-- Every finding is a warning. With false, one build lists those of all modules. -->
@@ -720,7 +736,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xlint:all,-options,-processing,-serial,-classfile,-path,-requires-automatic,-this-escape,-restricted</arg>
-                <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=org.ordeal,com.example,com.shop,org.apache.rocketmq.proxy.service.route -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:WARN -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:WARN</arg>
+                <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=org.ordeal,com.example,com.shop,org.apache.rocketmq.proxy.service.route -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:WARN -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:IfChainToSwitch:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:WARN</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -768,7 +784,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -800,7 +816,7 @@
             <!-- Published POMs name the values of ordeal.url, not the property. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.2</version>
             <configuration>
               <flattenMode>clean</flattenMode>
               <updatePomFile>true</updatePomFile>

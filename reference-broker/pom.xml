@@ -23,6 +23,13 @@
       <artifactId>netty-all</artifactId>
       <!-- The modules that neither the remoting server nor JRaft's bolt loads: both use Java's NIO. -->
       <exclusions>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-classes-quic</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-native-quic</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http3</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-marshalling</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-protobuf</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-classes-io_uring</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></exclusion>

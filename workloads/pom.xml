@@ -24,7 +24,7 @@
       <!-- Only Apache's servers and mqadmin's two commands for RocksDB use these. See ApacheLibrariesTest. -->
       <exclusions>
         <exclusion><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-auth</artifactId></exclusion>
-        <exclusion><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-rocksdb</artifactId></exclusion>
+        <exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion>
         <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>com.squareup.okio</groupId><artifactId>*</artifactId></exclusion>
@@ -42,7 +42,6 @@
       <!-- The client's transport names its interfaces when it answers a broker's request. -->
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
-      <version>1.44.1</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -97,7 +97,7 @@ jobs:
       - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       - if: matrix.toxiproxy == 'original'
-        run: go install github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0
+        run: go install github.com/Shopify/toxiproxy/v2/cmd/server@v2.13.0
       # Another seed every night.
       - run: >
           mvn -B verify -Pintegration -Dordeal.scenarios=${{ matrix.scenarios }}

@@ -13,7 +13,7 @@
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
-      <version>3.46.1.3</version>
+      <version>3.55.0.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -167,7 +167,7 @@
             <!-- Published POMs name the values of ordeal.url, not the property. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.2</version>
             <configuration>
               <flattenMode>clean</flattenMode>
               <updatePomFile>true</updatePomFile>

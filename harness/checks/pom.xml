@@ -13,12 +13,6 @@
   <artifactId>ordeal-checks</artifactId>
   <name>Ordeal: checks</name>
 
-  <properties>
-    <!-- A library for programs that run on older JVMs; the build itself needs a JDK 25. -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>

@@ -14,8 +14,7 @@
   <name>Ordeal: examples for JUnit</name>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -27,7 +26,7 @@
         <!-- Apache's starter would bring Spring 5. -->
         <groupId>org.springframework</groupId>
         <artifactId>spring-framework-bom</artifactId>
-        <version>6.2.12</version>
+        <version>7.1.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -35,7 +34,7 @@
         <!-- gRPC names its own parts by version ranges, for which Maven would ask every repository. -->
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>
-        <version>1.53.0</version>
+        <version>1.86.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -73,7 +72,7 @@
       <!-- Without a second copy of the classes that the gRPC client has. -->
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-spring-boot</artifactId>
-      <version>2.3.4</version>
+      <version>2.3.6</version>
       <scope>test</scope>
       <exclusions>
         <exclusion><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-acl</artifactId></exclusion>

@@ -17,6 +17,8 @@
     <maven.compiler.release>${clients.release}</maven.compiler.release>
     <!-- For Java 8, javac always warns about ElementType.MODULE in @NullMarked. .ci/run still reads the findings. -->
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+    <!-- JUnit 6 needs Java 17. The examples run this extension on it. -->
+    <junit.version>5.14.5</junit.version>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 

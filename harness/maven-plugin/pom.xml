@@ -16,7 +16,7 @@
   <description>Gates a build of a RocketMQ broker by a policy of guarantees.</description>
 
   <prerequisites>
-    <maven>3.6.3</maven>
+    <maven>3.10.0</maven>
   </prerequisites>
 
   <properties>
@@ -33,7 +33,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>${maven.libraries.version}</version>
+      <version>3.10.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -1,7 +1,8 @@
 package org.ordeal.remoting;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
@@ -14,14 +15,17 @@ public final class EventLoops implements AutoCloseable {
    */
   public EventLoops(int threads) {
     modestAllocator();
-    group = new NioEventLoopGroup(threads, new DefaultThreadFactory("remoting", true));
+    group =
+        new MultiThreadIoEventLoopGroup(
+            threads, new DefaultThreadFactory("remoting", true), NioIoHandler.newFactory());
   }
 
   /**
-   * Netty's allocator takes 4 MiB chunks from two arenas a core; for a process of this size one
-   * arena of 1 MiB chunks is enough. Settings of the command line win.
+   * Netty's pooled allocator takes 4 MiB chunks from two arenas a core; for a process of this size
+   * one arena of 1 MiB chunks is enough. Settings of the command line win.
    */
   private static void modestAllocator() {
+    System.getProperties().putIfAbsent("io.netty.allocator.type", "pooled");
     System.getProperties().putIfAbsent("io.netty.allocator.numDirectArenas", "2");
     System.getProperties().putIfAbsent("io.netty.allocator.numHeapArenas", "1");
     System.getProperties().putIfAbsent("io.netty.allocator.maxOrder", "7");

@@ -18,6 +18,7 @@ import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -107,7 +108,7 @@ final class PeerServer {
             address,
             member.port(),
             taken.getMessage(),
-            TimeUnit.MILLISECONDS.toSeconds(BIND_TRIES * BIND_PAUSE_MILLIS));
+            Duration.ofMillis(BIND_PAUSE_MILLIS).multipliedBy(BIND_TRIES).toSeconds());
       }
       pause(member, address);
     }

@@ -110,7 +110,7 @@ final class Connection {
             .option(ChannelOption.SO_KEEPALIVE, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
             .option(ChannelOption.WRITE_BUFFER_WATER_MARK, EventLoops.WATER_MARK)
-            .option(ChannelOption.RCVBUF_ALLOCATOR, EventLoops.readBuffers())
+            .option(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.readBuffers())
             .handler(relay)
             .connect(new InetSocketAddress(addresses[index], port), source(addresses[index]));
     upstream = connected.channel();

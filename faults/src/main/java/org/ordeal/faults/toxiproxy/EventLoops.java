@@ -3,15 +3,15 @@ package org.ordeal.faults.toxiproxy;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultithreadEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -35,13 +35,15 @@ record EventLoops(
 
   static EventLoops start(int threads) {
     DefaultThreadFactory factory = new DefaultThreadFactory("toxiproxy", true);
-    MultithreadEventLoopGroup group;
-    if (Epoll.isAvailable()) {
-      group = new EpollEventLoopGroup(threads, factory);
-      return new EventLoops(group, EpollServerSocketChannel.class, EpollSocketChannel.class);
-    }
-    group = new NioEventLoopGroup(threads, factory);
-    return new EventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class);
+    return Epoll.isAvailable()
+        ? new EventLoops(
+            new MultiThreadIoEventLoopGroup(threads, factory, EpollIoHandler.newFactory()),
+            EpollServerSocketChannel.class,
+            EpollSocketChannel.class)
+        : new EventLoops(
+            new MultiThreadIoEventLoopGroup(threads, factory, NioIoHandler.newFactory()),
+            NioServerSocketChannel.class,
+            NioSocketChannel.class);
   }
 
   /** Closes a channel where nobody waits for it to be closed. */

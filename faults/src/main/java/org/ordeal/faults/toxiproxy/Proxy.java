@@ -130,7 +130,7 @@ final class Proxy {
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, EventLoops.WATER_MARK)
-            .childOption(ChannelOption.RCVBUF_ALLOCATOR, EventLoops.readBuffers())
+            .childOption(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.readBuffers())
             .childHandler(begin);
     ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {

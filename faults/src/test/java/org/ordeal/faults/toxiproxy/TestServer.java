@@ -51,7 +51,7 @@ interface TestServer extends AutoCloseable {
             .as(
                 "the Go Toxiproxy server: set ORDEAL_TOXIPROXY_SERVER, put toxiproxy-server on the"
                     + " path, or run `go install"
-                    + " github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0`")
+                    + " github.com/Shopify/toxiproxy/v2/cmd/server@v2.13.0`")
             .isPresent();
         return GoServer.start(binary.orElseThrow());
       }

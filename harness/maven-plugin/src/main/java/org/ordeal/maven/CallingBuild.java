@@ -27,7 +27,7 @@ final class CallingBuild {
     session.getUserProperties().forEach((name, value) -> words.add("-D" + name + "=" + value));
     words.add(
         "-Dmaven.repo.local="
-            + session.getRepositorySession().getLocalRepository().getBasedir().getAbsolutePath());
+            + session.getRepositorySession().getLocalRepository().getBasePath().toAbsolutePath());
     words.removeIf(word -> word.contains("\n"));
     return String.join("\n", words) + "\n";
   }

@@ -154,8 +154,8 @@ abstract class OrdealMojo extends AbstractMojo {
             new DefaultArtifact("org.ordeal", "ordeal-distribution", classifier, "jar", version),
             repositories,
             null);
-    File jar =
-        resolver.resolveArtifact(session.getRepositorySession(), request).getArtifact().getFile();
-    return URI.create("jar:" + jar.toPath().toUri() + "!" + entry).toURL();
+    Path jar =
+        resolver.resolveArtifact(session.getRepositorySession(), request).getArtifact().getPath();
+    return URI.create("jar:" + jar.toUri() + "!" + entry).toURL();
   }
 }

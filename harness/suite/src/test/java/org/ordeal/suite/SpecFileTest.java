@@ -1,16 +1,20 @@
 package org.ordeal.suite;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +50,11 @@ import org.ordeal.runner.plan.Timetable;
 class SpecFileTest {
   private static final Path DOCS =
       Path.of(System.getProperty("ordeal.home"), "docs").toAbsolutePath().normalize();
-  private static final JsonSchema SCHEMA =
-      JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+  private static final Schema SCHEMA =
+      SchemaRegistry.withDefaultDialect(
+              SpecificationVersion.DRAFT_2020_12,
+              registry ->
+                  registry.schemas(uri -> contentOf(Path.of(URI.create(uri)).toFile(), UTF_8)))
           .getSchema(
               SchemaLocation.of(DOCS.resolve("schemas/spec.schema.json").toUri().toString()));
 
@@ -147,8 +154,11 @@ class SpecFileTest {
   }
 
   @Test
-  void shouldHaveTheFieldsConstantsAndDefaultsOfTheType() {
-    compare(SCHEMA.getSchemaNode(), RunSpec.class, Documents.tree(SpecFile.defaults()));
+  void shouldHaveTheFieldsConstantsAndDefaultsOfTheType() throws IOException {
+    compare(
+        new ObjectMapper().readTree(SCHEMA.getSchemaNode().toString()),
+        RunSpec.class,
+        Documents.tree(SpecFile.defaults()));
   }
 
   private static void compare(JsonNode schema, Class<?> type, JsonNode value) {
@@ -175,18 +185,18 @@ class SpecFileTest {
       delimiter = '|',
       textBlock =
           """
-      {"cluster": {"nodez": 3}}           | cluster.nodez is unknown
-      {"cluster": {"topology": "ring"}}   | cluster.topology is invalid
-      {"cluster": {"flush": 1}}           | cluster.flush is invalid
-      {"cluster": 3}                      | cluster must be one object
-      {"load": {"timeMillis": "soon"}}    | is not a duration
-      {"load": {"rate": 1.5}}             | load.rate must be a whole number
-      {"load": {"shape": {"topics": 17}}} | give 1 to 16
-      {"faults": {"requests": "kill"}}    | faults.requests must be a list
-      {"faults": {"requests": [{}]}}      | fault is missing
-      {"faults": {"schedule": {}}}        | faults.schedule
-      []                                  | must be one object
-      """)
+          {"cluster": {"nodez": 3}}           | cluster.nodez is unknown
+          {"cluster": {"topology": "ring"}}   | cluster.topology is invalid
+          {"cluster": {"flush": 1}}           | cluster.flush is invalid
+          {"cluster": 3}                      | cluster must be one object
+          {"load": {"timeMillis": "soon"}}    | is not a duration
+          {"load": {"rate": 1.5}}             | load.rate must be a whole number
+          {"load": {"shape": {"topics": 17}}} | give 1 to 16
+          {"faults": {"requests": "kill"}}    | faults.requests must be a list
+          {"faults": {"requests": [{}]}}      | fault is missing
+          {"faults": {"schedule": {}}}        | faults.schedule
+          []                                  | must be one object
+          """)
   void shouldNameTheFileAndTheWrongField(String text, String message) throws IOException {
     Path file = Files.writeString(directory.resolve("mine.json"), text);
 
@@ -216,11 +226,11 @@ class SpecFileTest {
       delimiter = '|',
       textBlock =
           """
-      {"faults": {"requests": ["kill"]}, "faults": {}}    | Duplicate field
-      {"faults": {"recoveryMillis": 9000000000000000000}} | at most 168 h
-      {"cluster": {"properties": {"secretKey": hunter2}}} | mine.json:1
-      {"faults": {"schedule": {"seed": null}}}            | schedule.seed must be a whole number
-      """)
+          {"faults": {"requests": ["kill"]}, "faults": {}}    | Duplicate field
+          {"faults": {"recoveryMillis": 9000000000000000000}} | at most 168 h
+          {"cluster": {"properties": {"secretKey": hunter2}}} | mine.json:1
+          {"faults": {"schedule": {"seed": null}}}            | schedule.seed must be a whole number
+          """)
   void shouldRefuseAMistakeWithoutPrintingASecret(String text, String message) throws IOException {
     Path file = Files.writeString(directory.resolve("mine.json"), text);
 

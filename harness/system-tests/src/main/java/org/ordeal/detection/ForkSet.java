@@ -1,8 +1,6 @@
 package org.ordeal.detection;
 
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +11,9 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * A file of forks of Apache RocketMQ; {@code docs/developers/forks.md} describes it. Immutable.
@@ -85,11 +86,13 @@ record ForkSet(String release, List<Fork> forks) {
    */
   static JsonNode yaml(Path file) {
     try (InputStream in = new FileInputStream(file.toFile())) {
-      return YAMLMapper.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .build()
-          .readTree(file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in);
-    } catch (IOException unreadable) {
+      return Documents.tree(
+          YAMLMapper.builder()
+              .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+              .build()
+              .readValue(
+                  file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in, Object.class));
+    } catch (IOException | JacksonException unreadable) {
       throw new UsageException(
           "%s cannot be read: %s".formatted(file, unreadable.getMessage()), unreadable);
     }

@@ -30,7 +30,7 @@ public record GrpcEndpoint(
     String addresses, boolean tls, @Nullable Credentials credentials, Duration timeout) {
 
   /** The client's version; the POM compiles against the same one. */
-  public static final String CLIENT_VERSION = "5.1.0";
+  public static final String CLIENT_VERSION = "5.2.2";
 
   /** Property of a message that names the broker group to which a patched proxy sends it. */
   public static final String TARGET_GROUP = "ordealTargetGroup";

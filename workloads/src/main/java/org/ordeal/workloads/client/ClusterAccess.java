@@ -27,6 +27,12 @@ public record ClusterAccess(
     String probeTopic,
     int probeQueue) {
 
+  static {
+    // Apache's client gives TLS no host name, so Netty's check of it would refuse every server.
+    System.getProperties()
+        .putIfAbsent("io.netty.handler.ssl.defaultEndpointVerificationAlgorithm", "NONE");
+  }
+
   /** Access to a cluster that the harness started without access control and TLS. */
   public static final ClusterAccess OWN = own(false, null);
 

@@ -58,7 +58,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * the path that this harness uses, a synchronous send to a given queue; one with a cause is judged
  * by its cause.
  *
- * <p><b>The gRPC client</b> (5.1.0) makes one attempt if told so: the proxy's settings replace its
+ * <p><b>The gRPC client</b> (5.2.2) makes one attempt if told so: the proxy's settings replace its
  * back-off only ({@code inheritBackoff}), and gRPC's own retries are off. The proxy sends once
  * ({@code ProducerProcessor}) and translates the answer ({@code SendMessageActivity}, {@code
  * ResponseBuilder}); the remark of the reference broker passes through it.

@@ -3,6 +3,7 @@ package org.ordeal.workloads.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,11 +15,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import javax.net.ssl.SSLEngine;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.netty.TlsHelper;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -118,6 +121,15 @@ class SenderIT {
         assertThat(client.getInputStream().read()).isEqualTo(tls ? HANDSHAKE : 0);
       }
     }
+  }
+
+  @Test
+  void shouldNotDemandAHostNameThatApachesClientNeverGives() throws Exception {
+    assertThat(ClusterAccess.own(true, null).tls()).isTrue();
+
+    SSLEngine engine = TlsHelper.buildSslContext(true).newEngine(ByteBufAllocator.DEFAULT);
+
+    assertThat(engine.getSSLParameters().getEndpointIdentificationAlgorithm()).isNull();
   }
 
   private static void assertSigned(RemotingCommand request) {

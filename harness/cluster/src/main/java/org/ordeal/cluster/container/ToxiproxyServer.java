@@ -11,8 +11,8 @@ import org.testcontainers.utility.DockerImageName;
 
 /**
  * Server of the proxies between containers: Ordeal's own, or the original where the environment
- * asks for it. The original (2.12.0) can hang when a toxic is removed under load (Toxiproxy issue
- * 412), so that a fault does not heal.
+ * asks for it. Before 2.13.0, the original can hang when a toxic is removed under load (Toxiproxy
+ * issue 412), so that a fault does not heal.
  */
 enum ToxiproxyServer {
   EMBEDDED {

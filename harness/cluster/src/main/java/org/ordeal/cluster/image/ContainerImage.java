@@ -41,7 +41,7 @@ import org.ordeal.model.failure.EnvironmentException;
 /**
  * An image that can be saved, or loaded into an engine.
  *
- * @param name repository and tag, such as {@code ordeal/toxiproxy:2.12.0}
+ * @param name repository and tag, such as {@code ordeal/toxiproxy:2.13.0}
  * @param content its layers and its program; not copied
  * @param cache directory in which Jib keeps layers between uses
  */

@@ -30,7 +30,7 @@ import org.ordeal.model.failure.EnvironmentException;
  */
 public record Images(Path cache) {
   /** Version of Toxiproxy's original server. */
-  public static final String TOXIPROXY_VERSION = "2.12.0";
+  public static final String TOXIPROXY_VERSION = "2.13.0";
 
   private static final String JAVA = RuntimeLayer.HOME + "/bin/java";
   private static final String DATA = "/data";

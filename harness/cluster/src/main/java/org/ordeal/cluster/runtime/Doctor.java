@@ -172,7 +172,7 @@ public final class Doctor {
         : Diagnosis.missing(
             "clock library",
             "Not in this build, so 'mixed' leaves clock faults out, and proxies, RocketMQ 4 and"
-                + " Apache's masters with slaves cannot run as processes. Install a C compiler, then"
+                + " Apache's masters with slaves cannot run as processes. Install a C compiler (GCC 16), then"
                 + " run 'ORDEAL_BUILD=always ./ordeal doctor'.");
   }
 

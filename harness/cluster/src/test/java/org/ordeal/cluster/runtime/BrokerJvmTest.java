@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterSpec;
@@ -51,7 +52,7 @@ class BrokerJvmTest {
   void shouldLetJdk8ResolveNamesByTheLibrary() {
     assumeThat(NodeClock.available()).as("Ordeal was built without a C compiler").isTrue();
 
-    NodeProgram program = adapt(jvm(8), NodeKind.NAMESERVER, Test.class.getName());
+    NodeProgram program = adapt(jvm(8), NodeKind.NAMESERVER, Assertions.class.getName());
 
     assertThat(program.jvmFlags()).containsExactly("-Xmx1g");
     assertThat(program.environment()).containsEntry("ORDEAL_HOSTS", "/data/hosts");

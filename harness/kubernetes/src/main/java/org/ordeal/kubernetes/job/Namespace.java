@@ -1,7 +1,5 @@
 package org.ordeal.kubernetes.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -26,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.format.TextFiles;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The one namespace that a command touches. Thread-safe.
@@ -151,7 +151,7 @@ public record Namespace(KubernetesClient client) implements AutoCloseable {
                 "POST",
                 Map.of("spec", Map.of("resourceAttributes", request)));
         JsonNode review = client.getKubernetesSerialization().unmarshal(answer, JsonNode.class);
-        if (!review.at("/status/allowed").asBoolean()) {
+        if (!review.at("/status/allowed").asBoolean(false)) {
           missing.add(verb + " " + resource);
         }
       }

@@ -1,9 +1,5 @@
 package org.ordeal.kubernetes.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -13,6 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The user's additions to the pods of a Job, as the manifest of a Pod. Objects are merged field by
@@ -58,11 +58,11 @@ public record PodTemplate(ObjectNode pod) {
     for (JsonNode container : pod.at("/spec/containers")) {
       UsageException.named(
           "container for " + file,
-          container.path("name").asText(),
+          container.path("name").asString(""),
           List.of(HARNESS),
           String::valueOf);
       for (JsonNode quantity : container.at("/resources/requests")) {
-        if (!POSITIVE_QUANTITY.matcher(quantity.asText()).matches()) {
+        if (!POSITIVE_QUANTITY.matcher(quantity.asString("")).matches()) {
           throw new UsageException(
               "%s: %s is not a positive quantity, such as 2, 500m or 3Gi."
                   .formatted(file, quantity));
@@ -74,7 +74,8 @@ public record PodTemplate(ObjectNode pod) {
 
   /** Returns the image of {@link #HARNESS}, if the template has one. */
   public Optional<String> image() {
-    return named(pod.at("/spec/containers"), HARNESS).map(one -> one.path("image").textValue());
+    return named(pod.at("/spec/containers"), HARNESS)
+        .map(one -> one.path("image").stringValue(null));
   }
 
   PodTemplateSpec over(PodTemplateSpec own) {
@@ -88,7 +89,7 @@ public record PodTemplate(ObjectNode pod) {
     } else if (own instanceof ArrayNode list && given.path(0).has("name")) {
       given.forEach(
           one ->
-              named(list, one.path("name").asText())
+              named(list, one.path("name").asString(""))
                   .ifPresentOrElse(same -> merge(same, one), () -> list.add(one)));
     } else {
       return given;
@@ -97,6 +98,6 @@ public record PodTemplate(ObjectNode pod) {
   }
 
   private static Optional<JsonNode> named(JsonNode list, String name) {
-    return list.valueStream().filter(one -> one.path("name").asText().equals(name)).findFirst();
+    return list.valueStream().filter(one -> one.path("name").asString("").equals(name)).findFirst();
   }
 }

@@ -158,7 +158,7 @@ public record FaultValidator(
       case DISK_LINK ->
           "The simulation has none. 'ordeal doctor' says whether this machine can mount one (FUSE).";
       case CLOCK ->
-          "This build has no library that shifts a clock on this processor; install a C compiler"
+          "This build has no library that shifts a clock on this processor; install GCC 16"
               + " and build Ordeal here.";
       default -> "See 'ordeal help faults' for the others.";
     };

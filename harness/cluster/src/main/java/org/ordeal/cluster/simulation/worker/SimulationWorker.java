@@ -67,6 +67,7 @@ final class SimulationWorker {
           "-Dio.netty.noUnsafe=true",
           "-Dio.netty.noKeySetOptimization=true",
           "-Dio.netty.noPreferDirect=true",
+          "-Dio.netty.allocator.type=pooled",
           "-Dio.netty.allocator.numDirectArenas=0",
           "-Dio.netty.allocator.numHeapArenas=0",
           "-Dio.netty.leakDetection.level=disabled",
