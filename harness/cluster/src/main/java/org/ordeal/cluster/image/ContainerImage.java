@@ -1,5 +1,7 @@
 package org.ordeal.cluster.image;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
@@ -155,8 +157,9 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
   }
 
   /**
-   * Compares layers and entry point, but no ids: an id is the digest of the configuration in
-   * Docker's classic image store, and of the manifest in containerd's, the default of Docker 29.
+   * Compares layers, entry point and environment, but no ids: an id is the digest of the
+   * configuration in Docker's classic image store, and of the manifest in containerd's, the default
+   * of Docker 29.
    */
   private static boolean has(InspectImageResponse image, JsonNode configuration) {
     ObjectMapper json = new ObjectMapper();
@@ -167,7 +170,13 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
             .equals(json.valueToTree(image.getRootFS().getLayers()))
         && configuration
             .at("/config/Entrypoint")
-            .equals(json.valueToTree(image.getConfig().getEntrypoint()));
+            .equals(json.valueToTree(image.getConfig().getEntrypoint()))
+        && configuration
+            .at("/config/Env")
+            .valueStream()
+            .map(JsonNode::asText)
+            .toList()
+            .equals(List.of(requireNonNullElse(image.getConfig().getEnv(), new String[0])));
   }
 
   private Optional<InspectImageResponse> inspect(DockerClient engine) {
