@@ -11,7 +11,8 @@
  * <p>It lets a run cut any link on a machine without a container engine or a Go tool chain. Its
  * status codes and fields are those of the Go server 2.12.0, since the faults speak to both through
  * one client; the texts of errors are its own. The tests replay a transcript of the Go server
- * against both.
+ * against both. From 2.13.0, the Go server takes a bandwidth of 0 for no limit. Here it holds all
+ * data, which only the links of fault disks use; those never pass through the Go server.
  *
  * <p>Like the Go server, it takes commands from everybody who reaches its port: any account of the
  * machine, since it listens on loopback. It can touch connections only, no files.

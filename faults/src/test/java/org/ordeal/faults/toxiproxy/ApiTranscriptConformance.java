@@ -129,7 +129,7 @@ abstract class ApiTranscriptConformance {
 
   private static String transcript() {
     try (InputStream in =
-        ApiTranscriptConformance.class.getResourceAsStream("api-transcript-2.12.0.txt")) {
+        ApiTranscriptConformance.class.getResourceAsStream("api-transcript.txt")) {
       if (in == null) {
         throw new IllegalStateException("the transcript is not among the test resources");
       }

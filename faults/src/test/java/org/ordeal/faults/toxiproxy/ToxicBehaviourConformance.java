@@ -41,12 +41,12 @@ abstract class ToxicBehaviourConformance {
   private static final long FOREVER_MILLIS = 600_000;
 
   /** Time for which a test watches that nothing arrives. */
-  private static final Duration A_WHILE = Duration.ofMillis(150);
+  static final Duration A_WHILE = Duration.ofMillis(150);
 
   private final TestServer.Kind kind;
   private TestServer server;
   private EchoServer echo;
-  private Proxy proxy;
+  Proxy proxy;
 
   @SuppressWarnings("NullAway.Init") // the rest is set before each test
   ToxicBehaviourConformance(TestServer.Kind kind) {
@@ -158,32 +158,6 @@ abstract class ToxicBehaviourConformance {
       assertThat(wire.readBytes(sent.length)).isEqualTo(sent);
       // 150 KB at 500 KB/s are 300 ms.
       assertThat((System.nanoTime() - start) / 1_000_000).isGreaterThanOrEqualTo(250);
-    }
-  }
-
-  @Test
-  void shouldLetNothingThroughAtBandwidthZeroUntilItChanges() throws Exception {
-    Bandwidth bandwidth = proxy.toxics().bandwidth("b", ToxicDirection.DOWNSTREAM, 0);
-    try (TestConnection wire = TestConnection.to(proxy)) {
-      wire.send("held");
-      assertThat(wire.silentFor(A_WHILE)).isTrue();
-      bandwidth.setRate(1000);
-      assertThat(wire.read(4)).isEqualTo("held");
-    }
-  }
-
-  @Test
-  void shouldHandOnWhatBandwidthHoldsWhenItIsRemoved() throws Exception {
-    Bandwidth bandwidth = proxy.toxics().bandwidth("b", ToxicDirection.UPSTREAM, 0);
-    byte[] sent = new byte[200_000];
-    new Random(3).nextBytes(sent);
-    try (TestConnection wire = TestConnection.to(proxy)) {
-      wire.send("x");
-      assertThat(wire.silentFor(A_WHILE)).isTrue();
-      bandwidth.remove();
-      assertThat(wire.read(1)).isEqualTo("x");
-      wire.send(sent);
-      assertThat(wire.readBytes(sent.length)).isEqualTo(sent);
     }
   }
 
