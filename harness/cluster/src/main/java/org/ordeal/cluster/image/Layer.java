@@ -47,9 +47,9 @@ final class Layer {
     return this;
   }
 
-  /** Adds shared libraries of this machine, each at the path that it has here. */
-  Layer libraries(Collection<Path> libraries) {
-    libraries.forEach(library -> file(library.toString(), library));
+  /** Adds shared libraries of this machine, where the loader of an image finds them. */
+  Layer libraries(Collection<Path> libraries) throws IOException {
+    SharedLibraries.placed(libraries).forEach((path, library) -> file(path.toString(), library));
     return this;
   }
 

@@ -119,13 +119,11 @@ final class RuntimeLayer {
         SharedLibraries.neededBy(
             files.stream().filter(one -> one.toString().matches(".*(\\.so|/bin/java)")).toList());
     libraries.addAll(SharedLibraries.commonlyNeeded());
-    List<Path> all = new ArrayList<>(files);
-    libraries.stream()
-        .map(Path::normalize)
-        .distinct()
-        .filter(one -> !files.contains(one))
-        .forEach(all::add);
-    return withSystemFiles(new Layer(cache).libraries(all));
+    List<Path> others =
+        libraries.stream().map(Path::normalize).filter(one -> !files.contains(one)).toList();
+    Layer layer = new Layer(cache).libraries(others);
+    files.forEach(file -> layer.file(file.toString(), file));
+    return withSystemFiles(layer);
   }
 
   private static Layer withSystemFiles(Layer layer) throws IOException {

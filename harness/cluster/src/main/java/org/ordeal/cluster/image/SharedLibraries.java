@@ -13,7 +13,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -90,13 +93,29 @@ final class SharedLibraries {
   /** Returns this machine's copies of the libraries that jars may need which are not known yet. */
   static List<Path> commonlyNeeded() throws IOException {
     // They lie beside the C library, or in the same directory below /usr.
-    List<Path> beside =
-        neededBy(List.of(JAVA)).stream().filter(f -> f.endsWith("libc.so.6")).toList();
-    return beside.stream()
+    return libc().stream()
         .flatMap(libc -> EXPECTED.stream().map(libc::resolveSibling))
         .map(library -> Files.exists(library) ? library : Path.of("/usr" + library))
         .filter(Files::exists)
         .toList();
+  }
+
+  /**
+   * Returns each library by its paths in an image: the path that it has here, and one beside the C
+   * library. An image has no {@code ld.so.cache} that would lead to a folder such as /opt/gcc/lib.
+   */
+  static SortedMap<Path, Path> placed(Collection<Path> libraries) throws IOException {
+    SortedMap<Path, Path> placed = new TreeMap<>();
+    libc()
+        .ifPresent(
+            libc ->
+                libraries.forEach(one -> placed.put(libc.resolveSibling(one.getFileName()), one)));
+    libraries.forEach(library -> placed.put(library, library));
+    return placed;
+  }
+
+  private static Optional<Path> libc() throws IOException {
+    return neededBy(List.of(JAVA)).stream().filter(file -> file.endsWith("libc.so.6")).findFirst();
   }
 
   private static String machine(InputStream elf) throws IOException {

@@ -45,6 +45,19 @@ class SharedLibrariesIT {
         .contains("libstdc++.so.6", "libgcc_s.so.1");
   }
 
+  @Test
+  void shouldPlaceALibraryOfAnyFolderBesideTheCLibraryToo() throws IOException {
+    Path library = Path.of("/opt/tools/lib/libown.so.1");
+    Path libc =
+        SharedLibraries.neededBy(List.of(Path.of("/bin/sh"))).stream()
+            .filter(file -> file.endsWith("libc.so.6"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(SharedLibraries.placed(List.of(library, libc)))
+        .containsOnlyKeys(library, libc, libc.resolveSibling("libown.so.1"));
+  }
+
   private Path jar(String entry, byte[] content) throws IOException {
     Path jar = directory.resolve("native.jar");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
