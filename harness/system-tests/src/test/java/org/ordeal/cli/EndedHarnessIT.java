@@ -73,18 +73,8 @@ class EndedHarnessIT {
 
   /** Starts a harness and waits until it has said something, or ended. */
   private void begin(List<String> args, String sign) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-    command.addAll(args);
     harness =
-        new ProcessBuilder(command)
+        new ProcessBuilder(CommandRun.inOwnJvm(args))
             .redirectErrorStream(true)
             .redirectOutput(console().toFile())
             .start();

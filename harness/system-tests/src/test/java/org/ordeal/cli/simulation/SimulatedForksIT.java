@@ -3,7 +3,6 @@ package org.ordeal.cli.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -14,8 +13,7 @@ import org.ordeal.cli.CommandRun;
 class SimulatedForksIT {
   @TempDir private Path directory;
 
-  private String fork(String type, String method, String code)
-      throws IOException, InterruptedException {
+  private String fork(String type, String method, String code) throws IOException {
     Path file =
         Files.writeString(
             directory.resolve("forks.yaml"),
@@ -28,19 +26,14 @@ class SimulatedForksIT {
         """
                 .formatted(type, method, code));
     Path build = directory.resolve("dist");
-    String launcher = Path.of(System.getProperty("ordeal.home"), "ordeal").toString();
-    ProcessBuilder detect =
-        new ProcessBuilder(
-            launcher, "dev", "detect", file.toString(), "outside", "--build=" + build);
-    detect.environment().put("ORDEAL_BUILD", "never");
-    Process building = detect.redirectErrorStream(true).start();
-    String output = new String(building.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(building.waitFor()).as(output).isZero();
+    CommandRun detect =
+        CommandRun.of("dev", "detect", file.toString(), "outside", "--build=" + build);
+    assertThat(detect.code()).as(detect.output()).isZero();
     return "--system=dist:" + build;
   }
 
   @Test
-  void shouldDoubtAPowerLossThatMissesDataInRocksDb() throws IOException, InterruptedException {
+  void shouldDoubtAPowerLossThatMissesDataInRocksDb() throws IOException {
     String system =
         fork(
             "org.apache.rocketmq.store.config.MessageStoreConfig",
@@ -58,7 +51,7 @@ class SimulatedForksIT {
   }
 
   @Test
-  void shouldDoubtACampaignWhoseSeedDoesNotRepeat() throws IOException, InterruptedException {
+  void shouldDoubtACampaignWhoseSeedDoesNotRepeat() throws IOException {
     String system =
         fork(
             "org.apache.rocketmq.store.CommitLog",

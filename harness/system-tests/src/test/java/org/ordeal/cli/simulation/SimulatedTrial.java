@@ -26,14 +26,12 @@ record SimulatedTrial(CommandRun command, Path store) {
         CommandRun.of(arguments(store, options).toArray(String[]::new)), store);
   }
 
-  /** Runs it through the launcher, in a cold worker with further options. */
+  /** Runs it from another JVM, in a cold worker with further options. */
   static SimulatedTrial cold(Path directory, String options, String javaOptions)
       throws IOException, InterruptedException {
     Path store = Files.createTempDirectory(directory, "store");
-    List<String> command = arguments(store, options);
-    command.addFirst(Path.of(System.getProperty("ordeal.home"), "ordeal").toString());
+    List<String> command = CommandRun.inOwnJvm(arguments(store, options));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("ORDEAL_BUILD", "never");
     builder.environment().put("ORDEAL_SIMULATION_JAVA_OPTIONS", javaOptions);
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
