@@ -24,6 +24,9 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
   /** A difference that chance gives more often than this needs no further trial. */
   private static final double UNREMARKABLE = 0.15;
 
+  /** A difference that chance gives less often than this stays undecided after the last try. */
+  private static final double SUSPICIOUS = 0.005;
+
   /** A symptom is rare once the candidate shows it in only one of so many tries. */
   private static final int RARE_ONE_IN = 6;
 
@@ -89,9 +92,7 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
   public Attribution attribute(Samples candidate, Samples baseline, int quietShorterTries) {
     if (baseline.hits() == 0 && isFamiliar(candidate)) {
       int oneIn = isSimulated() ? FAMILIAR_ONE_IN : FAMILIAR_ONE_IN - 1;
-      return candidate.size() + quietShorterTries >= oneIn
-          ? Attribution.INHERITED
-          : Attribution.NEEDS_TRIALS;
+      return candidate.size() >= oneIn ? Attribution.INHERITED : Attribution.NEEDS_TRIALS;
     }
     Attribution byFrequency = byFrequency(candidate, baseline, quietShorterTries);
     if (byFrequency == Attribution.REGRESSION || baseline.hits() == 0) {
@@ -129,11 +130,17 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     }
     int oneIn = isSimulated() ? RARE_ONE_IN : REAL_RARE_ONE_IN;
     boolean rare = candidate.size() + quietShorterTries >= oneIn * candidate.hits();
-    boolean exhausted = rare || candidate.size() >= MAX_CANDIDATE_TRIES;
+    boolean exhausted =
+        rare || (candidate.size() >= MAX_CANDIDATE_TRIES && SamplePair.chance(both) > SUSPICIOUS);
     if (!exhausted || baseline.size() < wantedOfBaseline(candidate)) {
       return Attribution.NEEDS_TRIALS;
     }
     return baseline.hits() > 0 ? Attribution.INHERITED : Attribution.TOO_RARE;
+  }
+
+  /** Returns whether both builds have had all the tries that one symptom gets. */
+  public static boolean isSpent(Samples candidate, Samples baseline) {
+    return candidate.size() >= MAX_CANDIDATE_TRIES && baseline.size() >= MAX_BASELINE_TRIES;
   }
 
   boolean isClearlyMoreFrequent(List<SamplePair> kinds) {

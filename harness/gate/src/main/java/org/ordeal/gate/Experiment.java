@@ -124,11 +124,11 @@ final class Experiment {
   }
 
   /**
-   * One new defect may show seldom under each fault, and under many. So a symptom that the baseline
-   * lacks in its own kind is also counted in all simulated kinds of that cluster.
+   * One new defect may show seldom under each fault, and under many. So a symptom is also counted
+   * in all simulated kinds of that cluster.
    */
   private Inquiry acrossFaults(String kind, Symptom symptom, Inquiry alone) {
-    if (alone.baseline.hits() > 0 || alone.attribution.isWorse()) {
+    if (alone.attribution.isWorse()) {
       return alone;
     }
     List<SamplePair> kinds =
@@ -140,10 +140,7 @@ final class Experiment {
                         underAnyFault(baseline.of(other), symptom)))
             .filter(pair -> pair.baseline().size() > 0)
             .toList();
-    return kinds.stream()
-                    .filter(pair -> pair.candidate().hits() > 0 && pair.baseline().hits() == 0)
-                    .count()
-                > 1
+    return kinds.stream().filter(SamplePair::leansToCandidate).count() > 1
             && comparison(kind).isClearlyMoreFrequent(kinds)
         ? new Inquiry(Attribution.SPREAD, alone.candidate, alone.baseline, List.of())
         : alone;
@@ -179,11 +176,13 @@ final class Experiment {
     Samples earlier = Samples.of(baseline.of(kind), symptom);
     String shorter = plan.kind(kind).shorter().get(symptom.fault());
     Samples alone = Samples.of(shorter == null ? List.of() : candidate.of(shorter), symptom);
-    // A symptom that has recurred in a shorter try needs all its tries.
+    // A shorter try may show a regression. It never settles one: an earlier fault may worsen it.
+    boolean recurs = shorter != null && alone.hits() > 0;
     BuildComparison comparison =
-        alone.hits() > 0 ? comparison(kind) : comparison(kind, symptom, twins);
-    Attribution attribution =
-        comparison.attribute(own, earlier, alone.hits() > 0 ? 0 : alone.size());
+        recurs
+            ? comparison(kind).knowing(Samples.of(baseline.of(shorter), symptom))
+            : comparison(kind, symptom, twins);
+    Attribution attribution = comparison.attribute(own, earlier, recurs ? 0 : alone.size());
     if (attribution == Attribution.TOO_RARE
         && isNewKindOfLoss(kind, symptom)
         && earlier.size() < triesForAFirstLoss(kind)) {
@@ -194,7 +193,7 @@ final class Experiment {
     if (attribution.isWorse()) {
       return controlled(kind, symptom, new Inquiry(attribution, own, earlier, List.of()));
     }
-    if (attribution != Attribution.NEEDS_TRIALS) {
+    if (attribution != Attribution.NEEDS_TRIALS || BuildComparison.isSpent(own, earlier)) {
       return new Inquiry(attribution, own, earlier, List.of());
     }
     // One try of the whole scenario on the baseline may settle all of its symptoms at once.
@@ -204,10 +203,14 @@ final class Experiment {
       return new Inquiry(attribution, own, earlier, first);
     }
     if (shorter != null && plan.baseline() == BaselineSource.RUNNABLE) {
-      if (alone.hits() > 0) {
-        return examine(shorter, symptom, twins);
-      }
-      if (own.hits() == 1 && candidate.used(shorter) < SHORTER_TRIES) {
+      if (recurs) {
+        Inquiry apart = examine(shorter, symptom, twins);
+        if (apart.attribution.isWorse() || !apart.next.isEmpty()) {
+          return apart;
+        }
+      } else if (own.hits() == 1
+          && !comparison.isFamiliar(own)
+          && candidate.used(shorter) < SHORTER_TRIES) {
         return new Inquiry(attribution, own, earlier, next(BuildRole.CANDIDATE, shorter, symptom));
       }
     }
@@ -259,7 +262,7 @@ final class Experiment {
     BuildComparison comparison = comparison(kind);
     Attribution today = comparison.attribute(worse.candidate, controls, 0);
     List<TryRequest> next =
-        today == Attribution.NEEDS_TRIALS
+        today == Attribution.NEEDS_TRIALS && !BuildComparison.isSpent(worse.candidate, controls)
             ? next(comparison.nextTurn(worse.candidate, controls), kind, symptom)
             : List.of();
     return new Inquiry(today, worse.candidate, controls, next);

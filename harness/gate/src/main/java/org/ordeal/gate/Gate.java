@@ -233,9 +233,14 @@ public final class Gate {
     Acceptance acceptance =
         plan.acceptances().stream()
             .filter(one -> one.isAbout(rule, symptom))
-            .max(Comparator.comparing(Acceptance::until))
+            .max(
+                Comparator.comparing((Acceptance one) -> one.covers(symptom))
+                    .thenComparing(Acceptance::until))
             .orElse(null);
-    boolean accepted = acceptance != null && !plan.today().isAfter(acceptance.until());
+    boolean accepted =
+        acceptance != null
+            && acceptance.covers(symptom)
+            && !plan.today().isAfter(acceptance.until());
     Standing closing = symptom.harm().breaks() ? Standing.BROKEN : Standing.UNDECIDED;
     if (accepted || plan.baseline() == BaselineSource.NONE) {
       Samples own = Samples.of(candidate.of(shown.kind), symptom);

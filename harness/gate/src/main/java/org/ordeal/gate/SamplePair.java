@@ -21,6 +21,11 @@ record SamplePair(Samples candidate, Samples baseline) {
     return Arrays.stream(ofSum, hits, ofSum.length).sum();
   }
 
+  /** Returns whether the candidate shows the symptom in a larger share of its tries. */
+  boolean leansToCandidate() {
+    return (long) candidate.hits() * baseline.size() > (long) baseline.hits() * candidate.size();
+  }
+
   /** Takes and returns the probabilities of each number of the candidate's hits. */
   private double[] addedTo(double[] before) {
     int hits = candidate.hits() + baseline.hits();

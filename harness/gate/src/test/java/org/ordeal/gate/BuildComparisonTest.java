@@ -251,6 +251,38 @@ class BuildComparisonTest {
         .isEqualTo(Attribution.INHERITED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"12, 7, NEEDS_TRIALS", "6, 0, NEEDS_TRIALS", "9, 9, INHERITED"})
+  void shouldLeaveALargeDifferenceUndecidedAfterTheLastTry(
+      int own, int earlier, Attribution answer) {
+    Samples candidate = hitting(own, BuildComparison.MAX_CANDIDATE_TRIES);
+    Samples baseline = hitting(earlier, BuildComparison.MAX_BASELINE_TRIES);
+
+    assertThat(new BuildComparison(100, Repetition.EXACT).attribute(candidate, baseline, 0))
+        .isEqualTo(answer);
+    assertThat(BuildComparison.isSpent(candidate, baseline)).isTrue();
+  }
+
+  private static Samples hitting(int hits, int tries) {
+    return new Samples(IntStream.range(0, tries).mapToObj(i -> i < hits ? 1L : 0L).toList());
+  }
+
+  @Test
+  void shouldAddUpAnInheritedSymptomThatHasGrownUnderEachFault() {
+    FakeBuild worse =
+        (kind, random) -> {
+          List<Occurrence> shown = inherited(kind, random);
+          if (shown.stream().noneMatch(one -> one.symptom().anomaly().equals("rate 0.1"))
+              && random.nextDouble() < 1 / 3.0) {
+            shown.add(FakeGate.shown("rate 0.1", Harm.PLAIN_LOSS, noisy(40, random)));
+          }
+          return shown;
+        };
+
+    assertThat(closedShare("one try in ten became four, everywhere", 20, worse))
+        .isGreaterThanOrEqualTo(0.8);
+  }
+
   @Test
   void shouldTakeOneMessageMoreForNoise() {
     Samples more = new Samples(List.of(406L));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -230,9 +231,55 @@ class GateTest {
   void shouldAcceptOneAnomalyOfOneFaultUntilADay(
       String rule, String fault, String anomaly, LocalDate until, Standing standing) {
     gate.source = BaselineSource.NONE;
-    gate.acceptances.add(new Acceptance(rule, fault, anomaly, "examined", until));
+    gate.acceptances.add(new Acceptance(rule, fault, anomaly, "", "examined", until));
 
     assertThat(standing(gate.play(LOSING, SOUND))).isEqualTo(standing);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', ON_NO_DISK, ACCEPTED",
+    "'', '', ON_MAJORITY, BROKEN",
+    "'', delay, ON_NO_DISK, BROKEN",
+    "delay, delay, ON_MINORITY, ACCEPTED",
+    "delay, '', ON_NO_DISK, BROKEN",
+    "delay; durable before, delay, ON_MAJORITY, ACCEPTED",
+    "*, delay, ON_MAJORITY, ACCEPTED"
+  })
+  void shouldAcceptNoOtherFeatureAndNoDurableMessage(
+      String accepted, String detail, LossPlace place, Standing standing) {
+    gate.source = BaselineSource.NONE;
+    gate.acceptances.add(new Acceptance("", "kill", "lost", accepted, "examined", FakeGate.TODAY));
+    gate.acceptances.add(new Acceptance("", "kill", "lost", "other", "examined", LocalDate.MAX));
+    var shown = new Occurrence(new Symptom("kill", "lost", detail, place, Harm.VIOLATION), 1, "");
+
+    assertThat(standing(gate.play((_, _) -> List.of(shown), SOUND))).isEqualTo(standing);
+  }
+
+  /** The amounts are those of the whole scenario. Under the fault alone, both builds lose 10. */
+  @ParameterizedTest
+  @CsvSource({"5000, 10, BROKEN", "10, 0, BROKEN", "10, 10, INHERITED"})
+  void shouldLetNoShorterTrySettleTheWholeScenario(long newer, long older, Standing standing) {
+    gate.kinds.put("alone", new TrialKind("alone", Repetition.TIMED, Map.of()));
+    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
+
+    assertThat(standing(gate.play(losing(newer, 10), losing(older, 10)))).isEqualTo(standing);
+  }
+
+  @Test
+  void shouldRepeatTheWholeScenarioOfASymptomWithAPrecedent() {
+    for (String kind : List.of("alone", "other")) {
+      gate.kinds.put(kind, new TrialKind(kind, Repetition.TIMED, Map.of()));
+    }
+    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
+    Function<String, FakeBuild> onlyIn =
+        hit ->
+            (kind, random) ->
+                (kind.equals(hit) ? always(Harm.VIOLATION, 1) : SOUND).run(kind, random);
+    gate.stored(onlyIn.apply("other"), 20);
+
+    assertThat(standing(gate.play(onlyIn.apply("real"), onlyIn.apply("other"))))
+        .isEqualTo(Standing.BROKEN);
   }
 
   @Test

@@ -58,7 +58,7 @@ public record Policy(
           "name baseline defaults guarantees transitions scenarios controls explorations searches conformance accept notes omitted coverage"
               .split(" "));
   static final List<String> ACCEPTANCE_KEYS =
-      List.of("guarantee", "fault", "anomaly", "reason", "until");
+      List.of("guarantee", "fault", "anomaly", "detail", "reason", "until");
 
   /**
    * None of these weakens a trial: a trial needs its own fail-over, and its own messages at risk.
@@ -185,6 +185,7 @@ public record Policy(
         entry
             .value("anomaly", PolicyEntry.among("anomaly", AnomalyNames.all()))
             .orElseThrow(incomplete),
+        entry.value("detail", String::strip).orElse(""),
         entry.value("reason", text -> text).filter(text -> !text.isEmpty()).orElseThrow(incomplete),
         entry.value("until", LocalDate::parse).orElseThrow(incomplete));
   }

@@ -274,6 +274,7 @@ final class BuildGate {
                 "",
                 fault,
                 NoteKind.NODE_ENDED.label(),
+                "",
                 "it is among the policy's notes",
                 LocalDate.MAX));
       }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.Acceptance;
+import org.ordeal.gate.BuildComparison;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Finding;
 import org.ordeal.gate.GateDecision.DecidedRow;
@@ -244,13 +245,19 @@ final class RowText {
     };
   }
 
+  private static String whyNotAccepted(Acceptance acceptance, Symptom symptom) {
+    return acceptance.covers(symptom)
+        ? "; it was accepted only until " + acceptance.until()
+        : "; no accepted failure has the detail '%s'".formatted(Acceptance.detailOf(symptom));
+  }
+
   private static String comparison(Finding finding, Samples own, Samples earlier) {
     Acceptance acceptance = finding.acceptance();
     if (acceptance != null && finding.standing() == Standing.ACCEPTED) {
       String until = acceptance.until().equals(LocalDate.MAX) ? "" : " until " + acceptance.until();
       return "; accepted%s: %s".formatted(until, acceptance.reason());
     }
-    String expired = acceptance == null ? "" : "; it was accepted only until " + acceptance.until();
+    String expired = acceptance == null ? "" : whyNotAccepted(acceptance, finding.symptom());
     String baseline = "the baseline in %d of %d".formatted(earlier.hits(), earlier.size());
     return expired
         + switch (finding.attribution()) {
@@ -264,7 +271,9 @@ final class RowText {
                       : "; a regression: %.0f in a try, and %.0f on the baseline (medians)")
                   .formatted(own.median(), earlier.median());
           case NEEDS_TRIALS ->
-              "; %s: more trials must decide (--run, with a system as the baseline)"
+              (BuildComparison.isSpent(own, earlier)
+                      ? "; %s: probably a regression, but the most tries did not decide"
+                      : "; %s: more trials must decide (--run, with a system as the baseline)")
                   .formatted(baseline);
           case TOO_RARE ->
               finding.standing() == Standing.BROKEN

@@ -240,7 +240,12 @@ final class TrialPlan {
                   one ->
                       acceptances.add(
                           new Acceptance(
-                              name, one.fault(), one.anomaly(), one.reason(), one.until())));
+                              name,
+                              one.fault(),
+                              one.anomaly(),
+                              one.detail(),
+                              one.reason(),
+                              one.until())));
         });
     return new GatePlan(kinds, demands, acceptances, today, baseline);
   }

@@ -174,7 +174,7 @@ public record CaseScenario(List<String> cases, @Nullable Map<String, String> pro
    * Returns a symptom for each value that differs. The wrong value itself is a second symptom: as a
    * part of the first, a value that changes from try to try would never seem to recur.
    */
-  private static Stream<Occurrence> symptoms(Case result) {
+  static Stream<Occurrence> symptoms(Case result) {
     String text = result.text().replaceAll("\\s+", " ");
     BiFunction<String, Harm, Occurrence> occurrence =
         (detail, harm) ->
@@ -189,9 +189,10 @@ public record CaseScenario(List<String> cases, @Nullable Map<String, String> pro
         .flatMap(
             one ->
                 Stream.of(
-                    occurrence.apply("%s, %s".formatted(result.id(), one.value()), Harm.VIOLATION),
                     occurrence.apply(
-                        "%s, %s".formatted(result.id(), one.change()), Harm.BEHAVIOUR)))
+                        "%s, answer %d, %s".formatted(result.id(), one.answer(), one.value()),
+                        Harm.VIOLATION),
+                    occurrence.apply("%s, %s".formatted(result.id(), one.text()), Harm.BEHAVIOUR)))
         .distinct();
   }
 }

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.ordeal.explore.Exploration;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.gate.FaultTrials;
@@ -44,6 +46,14 @@ public record ImageScenario(Configuration configuration, long images) implements
 
   /** The fault of the row of an exploration. */
   public static final String FAULT = "crash-images";
+
+  /** The anomalies for which only the few starts of a real broker look. */
+  private static final Set<AnomalyKind> OF_PROCESSES =
+      Set.of(
+          AnomalyKind.VANISHED,
+          AnomalyKind.GROUP_OFFSET_REGRESSION,
+          AnomalyKind.EARLY_DELIVERY,
+          AnomalyKind.UNCOMMITTED_VISIBLE);
 
   /** Images a second of a slow broker: Apache's DLedger mode on two processors. */
   private static final int SLOW = 5;
@@ -168,25 +178,16 @@ public record ImageScenario(Configuration configuration, long images) implements
         id, state, why.orElse(""), "", List.of(FaultTrials.of(FAULT, 0, why)), occurrences);
   }
 
-  /**
-   * The cause of an image that was not shrunk is unknown, so it counts only as the first of its
-   * anomaly.
-   */
+  /** A group that was not shrunk counts too: no shrunk group has explained it. */
   private static List<Occurrence> failures(ExplorationResults explored) {
-    List<FailureGroup> failed = explored.groups().stream().filter(FailureGroup::fails).toList();
-    return failed.stream()
-        .filter(
-            group ->
-                group.shrunk()
-                    || failed.stream()
-                        .noneMatch(
-                            other -> other.shrunk() && other.anomaly().resembles(group.anomaly())))
-        .map(group -> occurrence(group, explored.effort().images()))
+    return explored.groups().stream()
+        .filter(FailureGroup::fails)
+        .map(group -> occurrence(group, explored.effort()))
         .toList();
   }
 
   /** The amount is a percentage, since the number of images depends on the machine's speed. */
-  private static Occurrence occurrence(FailureGroup group, long allImages) {
+  private static Occurrence occurrence(FailureGroup group, Effort effort) {
     ImageAnomaly anomaly = group.anomaly();
     List<String> detail = new ArrayList<>();
     Optional.ofNullable(anomaly.details().damage()).ifPresent(damage -> detail.add(damage.label()));
@@ -203,7 +204,8 @@ public record ImageScenario(Configuration configuration, long images) implements
             String.join(", ", detail),
             LossPlace.NONE,
             plain ? Harm.PLAIN_LOSS : Harm.VIOLATION);
-    long percent = Math.ceilDiv(100 * group.images(), Math.max(1, allImages));
+    long tested = OF_PROCESSES.contains(anomaly.kind()) ? effort.byProcess() : effort.images();
+    long percent = Math.ceilDiv(100 * group.images(), Math.max(1, tested));
     return new Occurrence(symptom, percent, group.message());
   }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,21 +24,47 @@ class ImageScenarioTest {
       Path.of(
           "src/test/resources/org/ordeal/suite/gate/explore-drops-broken-feature/runs/explored");
 
-  @ParameterizedTest
-  @CsvSource({"3, 65, 5", "30, 650, 5", "30, 65, 47"})
-  void shouldMeasureAFailureByItsShareOfTheImages(
-      int failing, int all, long percent, @TempDir Path directory) throws IOException {
-    Files.writeString(
-        directory.resolve(ExplorationResults.FILE),
-        Files.readString(EXPLORED.resolve(ExplorationResults.FILE))
-            .replace("\"images\": 3, \"shrunk\"", "\"images\": %d, \"shrunk\"".formatted(failing))
-            .replace("\"effort\": {\"images\": 65", "\"effort\": {\"images\": " + all));
+  @TempDir private Path directory;
+
+  /** Returns the symptoms of the stored exploration, after some replacements in its file. */
+  private List<Occurrence> read(Map<String, String> replacements) throws IOException {
+    String text = Files.readString(EXPLORED.resolve(ExplorationResults.FILE));
+    for (var one : replacements.entrySet()) {
+      assertThat(text).contains(one.getKey());
+      text = text.replace(one.getKey(), one.getValue());
+    }
+    Files.writeString(directory.resolve(ExplorationResults.FILE), text);
     var scenario = new ImageScenario(new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of()), 50);
     var id = new TryId(scenario.id(), scenario.cluster(), 0, 1, "", directory.toString());
+    return scenario.read(id, new JudgedRuns(JudgedRun::of)).occurrences();
+  }
 
-    assertThat(scenario.read(id, new JudgedRuns(JudgedRun::of)).occurrences())
-        .filteredOn(one -> one.symptom().anomaly().equals("unexpected"))
+  /** Three of the images met a real broker. */
+  @ParameterizedTest
+  @CsvSource({
+    "unexpected, 3, 65, 5",
+    "unexpected, 30, 650, 5",
+    "unexpected, 30, 65, 47",
+    "vanished, 3, 650, 100"
+  })
+  void shouldMeasureAFailureByItsShareOfTheImagesThatTestedIt(
+      String anomaly, int failing, int all, long percent) throws IOException {
+    assertThat(
+            read(
+                Map.of(
+                    "\"symptom\": \"unexpected\"", "\"symptom\": \"%s\"".formatted(anomaly),
+                    "\"images\": 3, \"shrunk\"", "\"images\": %d, \"shrunk\"".formatted(failing),
+                    "\"effort\": {\"images\": 65", "\"effort\": {\"images\": " + all)))
+        .filteredOn(one -> one.symptom().anomaly().equals(anomaly))
         .map(Occurrence::amount)
         .containsExactly(percent);
+  }
+
+  @Test
+  void shouldKeepALossThatWasNotShrunkBesideOneThatWas() throws IOException {
+    assertThat(read(Map.of("\"permitted\": true", "\"permitted\": false")))
+        .filteredOn(one -> one.symptom().anomaly().equals("lost"))
+        .map(one -> one.symptom().detail())
+        .containsExactly("a page of the commit log", "");
   }
 }
