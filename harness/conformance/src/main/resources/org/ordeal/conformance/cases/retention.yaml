@@ -37,7 +37,7 @@ cases:
     expect: [{code: 0, offset: 3}, {code: 0, offset: 3}, {code: 0, messages: 1, body: new}, 1, 1, 0, {code: 21, nextBeginOffset: 3, minOffset: 3, maxOffset: 5}, {code: 21, nextBeginOffset: 5, minOffset: 3, maxOffset: 5}, {code: 0, messages: 1}, 0, {code: 0, offset: 3}, {code: 0, messages: 1, body: new}, {code: 0, minOffset: 3, maxOffset: 5}]
   queue-files:
     shows: A queue of several files goes on after @value expired messages.
-    each: [1199, 1200, 1201]
+    each: [1199, 1201]
     given: [topic, group, {sendBatch: {body: {batch: [{body: x, times: "@value"}]}}}, expire]
     steps:
     - maxOffset
@@ -47,8 +47,18 @@ cases:
     - {pull: {offset: "@value", most: 1}, only: *places}
     expect:
       "1199": [{code: 0, offset: 1199}, {code: 0, queueOffset: 1199}, {code: 0, offset: 1199}, 0, {code: 0, messages: 1, body: one, queueOffset: 1199, nextBeginOffset: 1200, minOffset: 1199, maxOffset: 1202}]
-      "1200": [{code: 0, offset: 1200}, {code: 0, queueOffset: 1200}, {code: 0, offset: 1200}, 0, {code: 0, messages: 1, body: one, queueOffset: 1200, nextBeginOffset: 1201, minOffset: 1200, maxOffset: 1203}]
       "1201": [{code: 0, offset: 1201}, {code: 0, queueOffset: 1201}, {code: 0, offset: 1201}, 0, {code: 0, messages: 1, body: one, queueOffset: 1201, nextBeginOffset: 1202, minOffset: 1201, maxOffset: 1204}]
+  # Apache's minOffset after the restart is 0 or 1200: it keeps the full file if it cleans up before the send.
+  queue-files-1200:
+    shows: A queue goes on after all messages of a full file have expired.
+    given: [topic, group, {sendBatch: {body: {batch: [{body: x, times: 1200}]}}}, expire]
+    steps:
+    - maxOffset
+    - {sendBatch: {}, only: [queueOffset]}
+    - {minOffset: {}, until: {fields.offset: "1200"}}
+    - restart
+    - {pull: {offset: 1200, most: 1}, only: [body, queueOffset, nextBeginOffset, maxOffset]}
+    expect: [{code: 0, offset: 1200}, {code: 0, queueOffset: 1200}, {code: 0, offset: 1200}, 0, {code: 0, messages: 1, body: one, queueOffset: 1200, nextBeginOffset: 1201, maxOffset: 1203}]
   new-group:
     shows: A new group has no offset, and a reset leads to the oldest message.
     given: [topic, group, sendBatch, expire, sendBatch]
