@@ -69,9 +69,9 @@ class OwnBuildChaosIT {
   private static void link(Path from, Path to, String except) throws IOException {
     Files.createDirectories(to);
     try (Stream<Path> groups = Files.list(from)) {
-      // On JDK 8, Maven cannot make its locks behind a link.
+      // On JDK 8, Maven cannot use its own folders, such as .locks, behind a link.
       for (Path group :
-          groups.filter(one -> !one.endsWith(except) && !one.endsWith(".locks")).toList()) {
+          groups.filter(one -> !one.endsWith(except) && !one.toFile().isHidden()).toList()) {
         Files.createSymbolicLink(to.resolve(group.getFileName()), group);
       }
     }
