@@ -87,8 +87,8 @@
     <clojure.version>1.12.8</clojure.version>
     <errorprone.version>2.54.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
-    <!-- 2.0 has another style. -->
-    <googlejavaformat.version>1.37.0</googlejavaformat.version>
+    <!-- Spotless cannot call later releases. -->
+    <googlejavaformat.version>1.36.1</googlejavaformat.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hppc.version>0.13.0</hppc.version>

@@ -176,12 +176,11 @@ final class Experiment {
     Samples earlier = Samples.of(baseline.of(kind), symptom);
     String shorter = plan.kind(kind).shorter().get(symptom.fault());
     Samples alone = Samples.of(shorter == null ? List.of() : candidate.of(shorter), symptom);
+    Samples earlierAlone = Samples.of(shorter == null ? List.of() : baseline.of(shorter), symptom);
     // A shorter try may show a regression. It never settles one: an earlier fault may worsen it.
-    boolean recurs = shorter != null && alone.hits() > 0;
+    boolean recurs = alone.hits() > 0;
     BuildComparison comparison =
-        recurs
-            ? comparison(kind).knowing(Samples.of(baseline.of(shorter), symptom))
-            : comparison(kind, symptom, twins);
+        recurs ? comparison(kind).knowing(earlierAlone) : comparison(kind, symptom, twins);
     Attribution attribution = comparison.attribute(own, earlier, recurs ? 0 : alone.size());
     if (attribution == Attribution.TOO_RARE
         && isNewKindOfLoss(kind, symptom)
