@@ -205,7 +205,7 @@ final class Experiment {
       if (recurs) {
         Inquiry apart = examine(shorter, symptom, twins);
         if (apart.attribution.isWorse() || !apart.next.isEmpty()) {
-          return apart;
+          return new Inquiry(apart.attribution, own, earlier, apart.next);
         }
       } else if (own.hits() == 1
           && !comparison.isFamiliar(own)

@@ -59,7 +59,9 @@ public final class Gate {
     }
     // A table of acknowledgements has dozens of cells, which chance hardly moves.
     long symptoms =
-        witnesses.keySet().stream().filter(one -> one.symptom.harm() != Harm.BEHAVIOUR).count();
+        witnesses.keySet().stream()
+            .filter(one -> one.symptom.harm() != Harm.BEHAVIOUR && !recursAlone(one))
+            .count();
     experiment = new Experiment(plan, candidate, baseline, Math.toIntExact(symptoms));
   }
 
@@ -71,6 +73,12 @@ public final class Gate {
   public static GateDecision decide(
       GatePlan plan, List<TryResult> candidate, List<TryResult> baseline) {
     return new Gate(plan, candidate, baseline).decide();
+  }
+
+  /** Returns whether a shorter kind shows the symptom too: that is no further symptom. */
+  private boolean recursAlone(KindSymptom shown) {
+    String shorter = plan.kind(shown.kind).shorter().get(shown.symptom.fault());
+    return shorter != null && witnesses.containsKey(new KindSymptom(shorter, shown.symptom));
   }
 
   private boolean counts(KindSymptom shown) {

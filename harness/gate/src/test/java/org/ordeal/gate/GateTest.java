@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -264,6 +265,25 @@ class GateTest {
     gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
 
     assertThat(standing(gate.play(losing(newer, 10), losing(older, 10)))).isEqualTo(standing);
+  }
+
+  @Test
+  void shouldCountASymptomAndEachTryOnceIfItRecursAlone() {
+    gate.kinds.put("alone", new TrialKind("alone", Repetition.TIMED, Map.of()));
+    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
+    List<Quota> quotas = gate.demands.removeFirst().quotas();
+    gate.demands.add(new Demand("real", "kill", Set.of("real", "alone"), quotas, true));
+    FakeBuild worse =
+        (_, _) ->
+            List.of(FakeGate.shown("a", Harm.VIOLATION, 1), FakeGate.shown("b", Harm.VIOLATION, 1));
+
+    GateDecision decision = gate.play(worse, SOUND);
+
+    assertThat(standing(decision)).isEqualTo(Standing.BROKEN);
+    assertThat(decision.rows().getFirst().findings())
+        .filteredOn(one -> one.symptom().anomaly().equals("a"))
+        .extracting(one -> one.candidate().size())
+        .containsExactlyInAnyOrder(1, 3);
   }
 
   @Test
