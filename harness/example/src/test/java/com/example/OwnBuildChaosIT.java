@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,13 +35,6 @@ class OwnBuildChaosIT {
   @BeforeAll
   static void installOrdeal() throws Exception {
     assumeThat(Path.of(JDK_8, "bin", "javac")).as("JAVA_HOME_8_X64 names no JDK 8").exists();
-    // The user's repository lends its libraries, and gets nothing of Ordeal's.
-    Path users =
-        Path.of(
-            System.getProperty(
-                "localRepository", System.getProperty("user.home") + "/.m2/repository"));
-    link(users, shared.resolve("repository"), "org");
-    link(users.resolve("org"), shared.resolve("repository/org"), "ordeal");
     String url = System.getProperty("ordeal.clone", "");
     if (url.isEmpty()) {
       install(".", "ordeal");
@@ -53,27 +44,6 @@ class OwnBuildChaosIT {
     } else {
       assertPasses(run(shared, List.of("git", "clone", "--", url, "clone")));
       assertPasses(maven(shared.resolve("clone"), "install", "-DskipTests"));
-    }
-  }
-
-  /** JUnit would warn about each link that leaves its temporary folder. */
-  @AfterAll
-  static void removeLinks() throws IOException {
-    try (Stream<Path> files = Files.walk(shared)) {
-      for (Path link : files.filter(Files::isSymbolicLink).toList()) {
-        Files.delete(link);
-      }
-    }
-  }
-
-  private static void link(Path from, Path to, String except) throws IOException {
-    Files.createDirectories(to);
-    try (Stream<Path> groups = Files.list(from)) {
-      // On JDK 8, Maven cannot use its own folders, such as .locks, behind a link.
-      for (Path group :
-          groups.filter(one -> !one.endsWith(except) && !one.toFile().isHidden()).toList()) {
-        Files.createSymbolicLink(to.resolve(group.getFileName()), group);
-      }
     }
   }
 
@@ -87,7 +57,7 @@ class OwnBuildChaosIT {
         List.of(name + ".jar", name + "-linux-" + System.getProperty("os.arch") + ".jar")) {
       Path built = CHECKOUT.resolve(module).resolve("target").resolve(jar);
       if (Files.exists(built)) {
-        Files.createSymbolicLink(folder.resolve(jar), built);
+        Files.copy(built, folder.resolve(jar));
       }
     }
   }
@@ -100,6 +70,11 @@ class OwnBuildChaosIT {
   private static Build maven(Path folder, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp"));
     command.add("-Dmaven.repo.local=" + shared.resolve("repository"));
+    // The user's repository lends its libraries, and gets nothing of Ordeal's.
+    command.add(
+        "-Dmaven.repo.local.tail="
+            + System.getProperty(
+                "localRepository", System.getProperty("user.home") + "/.m2/repository"));
     command.addAll(List.of(arguments));
     return run(folder, command);
   }
