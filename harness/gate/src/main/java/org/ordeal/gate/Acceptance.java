@@ -19,7 +19,7 @@ public record Acceptance(
 
   /**
    * Returns what a policy must name to accept a symptom: its feature or cause, and that its
-   * messages had been durable. Empty for plain messages that had not.
+   * messages had been durable. Empty for plain messages not measured as durable.
    */
   public static String detailOf(Symptom symptom) {
     return Stream.of(
