@@ -86,7 +86,9 @@ public enum FaultClass implements Labeled {
                       replicas && hasOneController(cluster)
                           ? "master-and-controller"
                           : "kill:leaders"),
-                  Stream.of("clean-restart", "kill-work-due", "blackout"));
+                  Stream.of("clean-restart", "kill-work-due", "blackout"),
+                  // Only the leader's queues are prepared, and after a blackout any member may win.
+                  only(raft && cluster.groupSize() == 3, "raft-blackout"));
         };
     return parts.stream().flatMap(part -> part).toList();
   }
