@@ -1,6 +1,7 @@
 package org.ordeal.runner.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.Schedule;
@@ -15,11 +18,15 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunInfo.Criteria;
 import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.run.ScriptStep;
 import org.ordeal.workloads.Workloads;
 
 class OldStoreTest {
@@ -120,6 +127,37 @@ class OldStoreTest {
         .isZero();
     assertThat(pastBytes(rolling.withCluster(single.withFiles(Map.of("n0", usual), true))))
         .isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"clock-step", "blackout", "clean-restart"})
+  void shouldGiveEachTransitionFilesThatRollAndExpire(String fault) {
+    RunPlan plan = plan(under(List.of(fault)));
+
+    assertThat(plan.store().pastBytes(plan.configuration())).isPositive();
+    assertThat(plan.store().properties())
+        .containsKey("mappedFileSizeConsumeQueue")
+        .doesNotContainKey("storeType");
+  }
+
+  @Test
+  void shouldRefuseAFaultThatWouldHitTheSystemBeforeAnUpgrade() {
+    RunSpec late = under(List.of("kill-work-due", "restart:all@from=rocketmq:5.5.0"));
+
+    assertThatThrownBy(() -> plan(late)).hasMessageContaining("must be the first fault");
+  }
+
+  /** Returns a run with a round for each fault. */
+  private static RunSpec under(List<String> faults) {
+    List<List<ScriptStep>> rounds =
+        FaultRequest.parse(faults).stream()
+            .map(fault -> FaultCatalogue.ofClassPath().trial(fault, false))
+            .toList();
+    FaultScript script = new FaultScript(null, null, List.of(), rounds);
+    return RunSpec.of("application")
+        .withSystem("rocketmq:5.5.1")
+        .withCluster(APACHE.cluster())
+        .withFaults(FaultSpec.of(script, Duration.ofSeconds(60), Pace.EAGER));
   }
 
   private static long pastBytes(RunSpec spec) {

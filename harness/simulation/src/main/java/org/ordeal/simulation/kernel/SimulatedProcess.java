@@ -154,10 +154,6 @@ public final class SimulatedProcess {
     }
   }
 
-  public boolean isPaused() {
-    return held != null;
-  }
-
   /** Keeps a thread that is ready until the process is resumed, if it is paused. */
   boolean holdsBack(SimulatedThread thread) {
     return held != null && held.add(thread);

@@ -320,11 +320,6 @@ public final class ReleaseGate {
         .anyMatch(one -> one.scenario().needsFaultDisks());
   }
 
-  /** Returns the names of the rules that were asked for, in the order in which they run. */
-  public List<String> ruleNames() {
-    return request.asked().stream().map(rule -> rule.scope().id()).distinct().toList();
-  }
-
   /** Returns the clusters, settings, faults and expected minutes of the missing tries. */
   public List<String> preview(Testbed testbed) {
     return GatePreview.lines(builds, missing(Persistence.KEEP_GOING), testbed);

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,29 @@ class PlanningTest {
 
     assertThat(runs(setup).stream().anyMatch(run -> run.cluster().simulated()))
         .isEqualTo(simulated);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "topology: single |",
+        "topology: sync-master, hardened: true | same-master",
+        "topology: controller, hardened: true, nameservers: 1 | kill-and-back same-master master-and-controller",
+        "topology: controller, hardened: true, nameservers: 3 | kill-and-back same-master kill:leaders",
+        "topology: dledger | cut-off-and-back same-leader raft-blackout",
+        "topology: dledger, nodes: 5 | cut-off-and-back"
+      })
+  void shouldTakeEachClusterThroughTheTransitionsThatItCanHave(String keys, @Nullable String own) {
+    GateSetup setup = simulating(GateSetup.of("transitions: [{name: t, " + keys + "}]"));
+    String all = "clock-step refused-writes clean-restart kill-work-due blackout ";
+
+    assertThat(setup.testing(APACHE).decide(store).rows())
+        .extracting(row -> row.name().replace("t: ", ""))
+        .containsExactlyInAnyOrder((all + Objects.toString(own, "")).split(" "));
+    assertThat(runs(setup))
+        .extracting(Testbed::plan)
+        .allMatch(plan -> plan.guarantee().keeps(), "permits no loss");
   }
 
   @Test
