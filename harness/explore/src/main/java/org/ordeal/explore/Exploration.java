@@ -9,7 +9,6 @@ import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +77,6 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
-import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.PrivateDirectory;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
@@ -95,6 +93,7 @@ import org.ordeal.verdict.findings.KnownDefects;
  *                      disk.record        every write and sync of the load
  *                      ledger.json        its requests and acknowledgements
  *                      images/NAME/       the smallest image of a group: store/ and crash.json
+ *                      repetitions.json   in a gate: the failures, repeated on its baseline
  *                      nodes/             properties and last logs
  * </pre>
  */
@@ -102,7 +101,6 @@ public final class Exploration {
 
   static final String RECORD = "disk.record";
   private static final String LEDGER = "ledger.json";
-  private static final String MOMENT = "crash.json";
 
   /** Brokers write their checkpoints and offsets 10 s after their start for the first time. */
   private static final Duration LOAD_TIME = Duration.ofSeconds(11);
@@ -120,6 +118,8 @@ public final class Exploration {
   private SystemUnderTest system;
   private @Nullable Search search;
   private boolean compared;
+  private boolean endsAfterLoad;
+  private boolean interrupted;
 
   /**
    * Checks a request, obtains the system, and makes a directory in the store.
@@ -189,6 +189,16 @@ public final class Exploration {
     compared = true;
   }
 
+  /** Makes {@link #run} try no image, so that it finds only the failures that need no crash. */
+  void endAfterLoad() {
+    endsAfterLoad = true;
+  }
+
+  /** Returns whether an interrupt has ended {@link #run}. */
+  public boolean wasInterrupted() {
+    return interrupted;
+  }
+
   /** Returns the directory of the results. */
   public Path directory() {
     return directory;
@@ -207,11 +217,12 @@ public final class Exploration {
       try {
         explore(fixture, earlier);
       } catch (InterruptedException | ClosedByInterruptException asked) {
+        interrupted = true;
         ruleOutPass(HARNESS, "The exploration was interrupted.");
       } catch (ClusterException e) {
         ruleOutPass(NOT_SERVING, String.valueOf(e.getMessage()));
       } finally {
-        boolean _ = Thread.interrupted();
+        interrupted |= Thread.interrupted();
       }
     }
     if (Files.exists(directory.resolve(LEDGER)) && Files.notExists(directory.resolve(RECORD))) {
@@ -275,6 +286,9 @@ public final class Exploration {
                       early, recognise(early.kind(), early.details(), noImage)));
               progress.log(early.describe());
             });
+    if (endsAfterLoad) {
+      return;
+    }
     NodeProgram program = IsolatedMember.program(system, cluster, fixture.scratch());
     HelperSetup setup =
         new HelperSetup(
@@ -410,7 +424,7 @@ public final class Exploration {
       for (FailingImages.Kept kept : images) {
         Path home = files.path().resolve(kept.group().directory());
         kept.image().writeTo(Files.createDirectories(home.resolve("store")));
-        Documents.write(home.resolve(MOMENT), kept.image().moment());
+        Documents.write(home.resolve(KeptImages.MOMENT), kept.image().moment());
         groups.add(kept.group());
       }
       files.publishAll();
@@ -445,21 +459,33 @@ public final class Exploration {
    * @throws UsageException if it is no such image
    */
   public static Path origin(Path image) {
-    if (!Files.isRegularFile(image.resolve(MOMENT))) {
-      throw new UsageException("%s is no kept image: it has no %s.".formatted(image, MOMENT));
+    if (!Files.isRegularFile(image.resolve(KeptImages.MOMENT))) {
+      throw new UsageException(
+          "%s is no kept image: it has no %s.".formatted(image, KeptImages.MOMENT));
     }
     return image.resolve("../..");
   }
 
   /** Starts the broker's process on a copy of a kept image, and returns the outcome. */
   public ImageResult repeat(Path image) throws IOException, ClusterException, InterruptedException {
-    Ledger ledger = Ledger.read(origin(image).resolve(LEDGER));
-    Moment crash = Documents.read(image.resolve(MOMENT), Moment.class);
-    try (ExplorationFixture fixture =
-        new ExplorationFixture(system, cluster, spec.metadata(), directory)) {
-      return process(fixture.launch(null), ledger, waivers, fixture)
-          .recover(
-              to -> FileTree.copy(image.resolve("store"), to, LinkOption.NOFOLLOW_LINKS), crash);
+    try (KeptImages images = open(origin(image))) {
+      return images.recover(image);
+    }
+  }
+
+  /** Starts a cluster for the images that an earlier exploration has kept. */
+  KeptImages open(Path earlier) throws IOException, ClusterException, InterruptedException {
+    Ledger ledger = Ledger.read(earlier.resolve(LEDGER));
+    ExplorationFixture fixture =
+        new ExplorationFixture(system, cluster, spec.metadata(), directory);
+    KeptImages images = null;
+    try {
+      images = new KeptImages(fixture, process(fixture.launch(null), ledger, waivers, fixture));
+      return images;
+    } finally {
+      if (images == null) {
+        fixture.close();
+      }
     }
   }
 }

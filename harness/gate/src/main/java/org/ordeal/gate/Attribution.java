@@ -13,6 +13,8 @@ public enum Attribution implements Labeled {
    */
   SPREAD,
 
+  /** The candidate fails again and again on an input that the baseline passes. */
+  ON_SAME_INPUT,
   NEEDS_TRIALS,
   /** Only the candidate has shown it, and too seldom to tell the builds apart. */
   TOO_RARE,
@@ -20,6 +22,6 @@ public enum Attribution implements Labeled {
   INHERITED;
 
   public boolean isWorse() {
-    return this == REGRESSION || this == LARGER || this == SPREAD;
+    return this == REGRESSION || this == LARGER || this == SPREAD || this == ON_SAME_INPUT;
   }
 }

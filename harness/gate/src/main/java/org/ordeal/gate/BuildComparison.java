@@ -103,7 +103,7 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
       return byFrequency;
     }
     return switch (byFrequency(candidate.above(large), baseline.above(large), quietShorterTries)) {
-      case REGRESSION, LARGER, SPREAD -> Attribution.LARGER;
+      case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Attribution.LARGER;
       case NEEDS_TRIALS -> Attribution.NEEDS_TRIALS;
       case TOO_RARE, INHERITED -> byFrequency;
     };

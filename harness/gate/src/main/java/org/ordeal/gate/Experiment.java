@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,10 @@ final class Experiment {
    * @param simulated the kind that simulates the same fault on the same cluster; null for none
    */
   Inquiry examine(String kind, Symptom symptom, @Nullable String simulated) {
+    Optional<Inquiry> shown = onSameInput(kind, symptom);
+    if (shown.isPresent()) {
+      return shown.get();
+    }
     if (isSimulated(kind)) {
       return acrossFaults(kind, symptom, examine(kind, symptom, Samples.NONE));
     }
@@ -121,6 +126,29 @@ final class Experiment {
     return more.isEmpty()
         ? real
         : new Inquiry(real.attribution, real.candidate, real.baseline, more);
+  }
+
+  /**
+   * Returns the regression that the repetitions of one input have shown. They ended at their first
+   * deviation, so chance hardly gives a long series, and only the inputs of one try share a budget.
+   */
+  private Optional<Inquiry> onSameInput(String kind, Symptom symptom) {
+    for (TryResult one : candidate.of(kind)) {
+      int inputs = (int) one.occurrences().stream().filter(own -> own.sameInput() != null).count();
+      BuildComparison comparison = new BuildComparison(inputs, plan.kind(kind).repetition());
+      for (Occurrence shown : one.occurrences()) {
+        SameInput turns = shown.symptom().equals(symptom) ? shown.sameInput() : null;
+        if (turns != null
+            && turns.isUnanimous()
+            && comparison.isClearlyMoreFrequent(
+                List.of(new SamplePair(turns.candidate(), turns.baseline())))) {
+          return Optional.of(
+              new Inquiry(
+                  Attribution.ON_SAME_INPUT, turns.candidate(), turns.baseline(), List.of()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -259,7 +259,7 @@ public final class Gate {
     comparisons.computeIfAbsent(rule, _ -> new ArrayList<>()).add(inquiry);
     Standing standing =
         switch (inquiry.attribution()) {
-          case REGRESSION, LARGER, SPREAD -> Standing.BROKEN;
+          case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Standing.BROKEN;
           case NEEDS_TRIALS -> Standing.UNDECIDED;
           case TOO_RARE ->
               experiment.isNewKindOfLoss(shown.kind, symptom) ? Standing.BROKEN : Standing.RARE;

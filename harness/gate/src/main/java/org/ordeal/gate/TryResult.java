@@ -69,6 +69,12 @@ public record TryResult(
     return new TryResult(other, state, problem, history, faults, occurrences);
   }
 
+  /** Returns the try without what it has learnt of another baseline than this one. */
+  public TryResult against(String baselineDigest) {
+    List<Occurrence> own = occurrences.stream().map(one -> one.against(baselineDigest)).toList();
+    return new TryResult(id, state, problem, history, faults, own);
+  }
+
   /** Returns the amount of a symptom; 0 if the try does not show it. */
   long amount(Symptom symptom) {
     return occurrences.stream()

@@ -87,6 +87,48 @@ class GateTest {
     assertThat(gate.candidate.size() + gate.baseline.size()).isLessThan(10);
   }
 
+  /** Both builds lose in every try, so only the repetitions of one input can tell them apart. */
+  @ParameterizedTest
+  @CsvSource({
+    "5, 5, 0, 7, ON_SAME_INPUT",
+    "5, 5, 1, 7, INHERITED",
+    "4, 5, 0, 5, INHERITED",
+    "0, 0, 1, 1, INHERITED",
+    "1, 1, 0, 1, INHERITED"
+  })
+  void shouldCloseForAnInputThatOnlyTheCandidateAlwaysFailsOn(
+      int failed, int turns, int failedBefore, int turnsBefore, Attribution answer) {
+    GateDecision decision =
+        gate.play(repeated(samples(failed, turns), samples(failedBefore, turnsBefore)), LOSING);
+
+    assertThat(decision.rows().getFirst().findings().getFirst().attribution()).isEqualTo(answer);
+    assertThat(decision.open()).isEqualTo(answer == Attribution.INHERITED);
+  }
+
+  @Test
+  void shouldNotCallAFailureInheritedBecauseTheBaselineFailsOnTheSameInput() {
+    assertThat(standing(gate.play(repeated(Samples.NONE, samples(1, 1)), SOUND)))
+        .isEqualTo(Standing.BROKEN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"old, false", "other, true"})
+  void shouldCountRepetitionsOnlyAgainstTheirOwnBaseline(String baseline, boolean open) {
+    gate.play(repeated(samples(5, 5), samples(0, 7)), LOSING);
+    gate.candidate.replaceAll(one -> one.against(baseline));
+
+    assertThat(gate.play(LOSING, LOSING).open()).isEqualTo(open);
+  }
+
+  private static FakeBuild repeated(Samples own, Samples earlier) {
+    Symptom lost = FakeGate.shown("lost", Harm.PLAIN_LOSS, 20).symptom();
+    return (_, _) -> List.of(new Occurrence(lost, 20, "", new SameInput("old", own, earlier)));
+  }
+
+  private static Samples samples(int hits, int tries) {
+    return new Samples(IntStream.range(0, tries).mapToObj(i -> i < hits ? 1L : 0L).toList());
+  }
+
   @Test
   void shouldCloseForAnInheritedLossThatHasGrown() {
     GateDecision decision = gate.play(always(Harm.PLAIN_LOSS, 200), LOSING);

@@ -75,7 +75,7 @@ final class SearchText {
   private static String comparison(@Nullable Attribution attribution) {
     return switch (attribution) {
       case null -> "";
-      case REGRESSION, SPREAD -> ": a regression";
+      case REGRESSION, SPREAD, ON_SAME_INPUT -> ": a regression";
       case LARGER -> ": larger than in the baseline";
       case NEEDS_TRIALS -> ": not yet compared with the baseline";
       case TOO_RARE -> ": not seen in the baseline, but too rare to tell";

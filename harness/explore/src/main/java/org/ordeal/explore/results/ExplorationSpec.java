@@ -32,6 +32,11 @@ public record ExplorationSpec(
     Duration time,
     long seed) {
 
+  /** Returns the same request for another build. */
+  public ExplorationSpec on(String other) {
+    return new ExplorationSpec(other, configuration, metadata, require, time, seed);
+  }
+
   /** Returns the same request with other properties. */
   public ExplorationSpec with(Map<String, String> properties) {
     Configuration other =

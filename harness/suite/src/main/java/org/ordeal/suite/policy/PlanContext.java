@@ -15,6 +15,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.suite.Testbed;
+import org.ordeal.suite.trial.BuildName;
 
 /**
  * The build for which rules are planned, and what this machine can do with it. For one plan and one
@@ -34,9 +35,6 @@ public record PlanContext(
     SetMultimap<Topology, String> realClusters,
     Set<Servers> tables) {
 
-  /** A system, and the digest of its files. */
-  public record BuildName(String system, String digest) {}
-
   /** Reads the property files of the key {@code like}. */
   public interface LikeReader {
     /** Throws a {@link UsageException} if the files describe no cluster. */
@@ -55,7 +53,7 @@ public record PlanContext(
   boolean canSimulate(RunSpec run) {
     return system != null
         && simulates.test(run.withSystem(system))
-        && (baseline == null || simulates.test(run.withSystem(baseline.system)));
+        && (baseline == null || simulates.test(run.withSystem(baseline.system())));
   }
 
   /**

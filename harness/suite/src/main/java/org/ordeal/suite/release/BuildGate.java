@@ -56,8 +56,8 @@ import org.ordeal.suite.ledger.StoredTry.Listed;
 import org.ordeal.suite.ledger.TryEntry;
 import org.ordeal.suite.ledger.TryEntry.TryEnd;
 import org.ordeal.suite.ledger.TryLedger;
-import org.ordeal.suite.policy.PlanContext.BuildName;
 import org.ordeal.suite.policy.Policy.Tolerances;
+import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.JudgedRuns;
 import org.ordeal.suite.trial.RunScenario;
 import org.ordeal.suite.trial.Scenario;
@@ -283,7 +283,9 @@ final class BuildGate {
   }
 
   GateDecision decide() {
-    return Gate.decide(gatePlan.get(), tries(BuildRole.CANDIDATE), tries(BuildRole.BASELINE));
+    String other = baseline == null ? "" : baseline.name.digest();
+    List<TryResult> own = candidateTries.stream().map(one -> one.against(other)).toList();
+    return Gate.decide(gatePlan.get(), own, tries(BuildRole.BASELINE));
   }
 
   /** Returns the name of the first rule that has tries of a kind. */
@@ -398,9 +400,14 @@ final class BuildGate {
     Invocation invocation = new Invocation(command, ledger.directory().resolve(entry.folder()));
     TryResult result;
     try {
+      BuildName other =
+          candidate && baseline != null && baseline.source == BaselineSource.RUNNABLE
+              ? baseline.name
+              : null;
       Path made =
           scenario.execute(
-              testbed, new TryOrder(name.system(), id.seed(), spoiled, invocation, progress));
+              testbed,
+              new TryOrder(name.system(), other, id.seed(), spoiled, invocation, progress));
       if (candidate) {
         new RunDirectory(made).makeLatest(ledger.directory());
       }

@@ -34,12 +34,12 @@ import org.ordeal.suite.Testbed;
 import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.policy.PlanContext;
-import org.ordeal.suite.policy.PlanContext.BuildName;
 import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.policy.PolicyRule;
 import org.ordeal.suite.policy.RuleCheck;
 import org.ordeal.suite.policy.Scope;
 import org.ordeal.suite.release.BuildGate.BaselineBuild;
+import org.ordeal.suite.trial.BuildName;
 
 /**
  * Judges the stored tries of a build by a policy, and makes those that are missing. For one command

@@ -263,6 +263,7 @@ final class RowText {
         + switch (finding.attribution()) {
           case null -> "";
           case REGRESSION -> "; %s: a regression".formatted(baseline);
+          case ON_SAME_INPUT -> "; %s on the same input: a regression".formatted(baseline);
           case SPREAD ->
               "; %s: a regression, as the trials of all faults show together".formatted(baseline);
           case LARGER ->

@@ -35,12 +35,12 @@ import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Job;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
-import org.ordeal.suite.policy.PlanContext.BuildName;
 import org.ordeal.suite.release.DefectLabels;
 import org.ordeal.suite.search.SearchProgress.SearchEffort;
 import org.ordeal.suite.search.SearchStore.TryMaker;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
 import org.ordeal.suite.search.SymptomRow.SymptomWitness;
+import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.JudgedRun;
 import org.ordeal.suite.trial.JudgedRuns;
 import org.ordeal.suite.trial.Scenario.TryOrder;
@@ -108,7 +108,8 @@ public final class BugSearch implements AutoCloseable {
       SearchRequest request, TrialSpace space, Testbed testbed, Path in, List<String> command) {
     TryMaker maker =
         (scenario, system, id, folder) -> {
-          var order = new TryOrder(system, id.seed(), 0, new Invocation(command, folder), _ -> {});
+          var order =
+              new TryOrder(system, null, id.seed(), 0, new Invocation(command, folder), _ -> {});
           Path run = scenario.execute(testbed, order).toRealPath();
           return scenario.read(id.in(run), new JudgedRuns(JudgedRun::of));
         };

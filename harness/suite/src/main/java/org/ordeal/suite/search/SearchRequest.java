@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.model.store.Documents;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
-import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.trial.BuildName;
 
 /**
  * All that decides the trials of a search. An equal request continues the same search. Immutable.

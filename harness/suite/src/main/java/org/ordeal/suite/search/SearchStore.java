@@ -23,7 +23,7 @@ import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.ledger.TryEntry;
 import org.ordeal.suite.ledger.TryEntry.TryEnd;
 import org.ordeal.suite.ledger.TryLedger;
-import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.SearchScenario;
 
 /**

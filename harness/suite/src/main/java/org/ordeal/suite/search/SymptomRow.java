@@ -55,7 +55,7 @@ public record SymptomRow(SymptomKey key, int trials, SymptomWitness witness, boo
       return key.symptom.harm().breaks() ? Verdict.FAIL : Verdict.UNKNOWN;
     }
     return switch (key.attribution) {
-      case REGRESSION, LARGER, SPREAD -> Verdict.FAIL;
+      case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Verdict.FAIL;
       case NEEDS_TRIALS, TOO_RARE -> Verdict.UNKNOWN;
       case INHERITED -> Verdict.PASS;
     };

@@ -9,16 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.explore.BaselineComparison;
 import org.ordeal.explore.Exploration;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.RepeatedFailures;
+import org.ordeal.explore.results.RepeatedFailures.Turns;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.LossPlace;
 import org.ordeal.gate.Occurrence;
+import org.ordeal.gate.SameInput;
+import org.ordeal.gate.Samples;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryResult;
@@ -135,12 +142,16 @@ public record ImageScenario(Configuration configuration, long images) implements
           try {
             exploration.run(null, List.of());
             Path directory = exploration.directory();
+            BuildName baseline = order.baseline();
+            if (baseline != null && !exploration.wasInterrupted()) {
+              BaselineComparison.write(directory, request, baseline.system(), baseline.digest());
+            }
             var _ =
                 Seal.write(
                     directory,
                     ExplorationResults.read(directory).verdict(),
                     List.of(),
-                    List.of(ExplorationResults.FILE));
+                    List.of(ExplorationResults.FILE, RepeatedFailures.FILE));
             return directory;
           } catch (IOException broken) {
             throw new UncheckedIOException(broken);
@@ -152,7 +163,8 @@ public record ImageScenario(Configuration configuration, long images) implements
   public TryResult read(TryId id, JudgedRuns runs) {
     ExplorationResults explored = ExplorationResults.read(Path.of(id.directory()));
     List<InconclusiveReason> gaps = explored.inconclusive();
-    List<Occurrence> occurrences = new ArrayList<>(failures(explored));
+    List<Occurrence> occurrences =
+        new ArrayList<>(failures(explored, RepeatedFailures.read(Path.of(id.directory()))));
     TryState state = InconclusiveReason.byMachine(gaps) ? TryState.ABORTED : TryState.COMPLETE;
     if (!InconclusiveReason.spoiled(gaps)) {
       for (InconclusiveReason gap : gaps) {
@@ -179,15 +191,34 @@ public record ImageScenario(Configuration configuration, long images) implements
   }
 
   /** A group that was not shrunk counts too: no shrunk group has explained it. */
-  private static List<Occurrence> failures(ExplorationResults explored) {
-    return explored.groups().stream()
-        .filter(FailureGroup::fails)
-        .map(group -> occurrence(group, explored.effort()))
+  private static List<Occurrence> failures(
+      ExplorationResults explored, Optional<RepeatedFailures> repeated) {
+    List<FailureGroup> groups = explored.groups();
+    return IntStream.range(0, groups.size())
+        .filter(i -> groups.get(i).fails())
+        .mapToObj(
+            i ->
+                occurrence(
+                    groups.get(i),
+                    explored.effort(),
+                    repeated.map(all -> sameInput(all, i)).orElse(null)))
         .toList();
   }
 
+  private static @Nullable SameInput sameInput(RepeatedFailures repeated, int group) {
+    Turns turns = repeated.groups().get(group);
+    return turns == null
+        ? null
+        : new SameInput(repeated.baselineDigest(), samples(turns.own()), samples(turns.baseline()));
+  }
+
+  private static Samples samples(List<Boolean> failed) {
+    return new Samples(failed.stream().map(one -> one ? 1L : 0L).toList());
+  }
+
   /** The amount is a percentage, since the number of images depends on the machine's speed. */
-  private static Occurrence occurrence(FailureGroup group, Effort effort) {
+  private static Occurrence occurrence(
+      FailureGroup group, Effort effort, @Nullable SameInput sameInput) {
     ImageAnomaly anomaly = group.anomaly();
     List<String> detail = new ArrayList<>();
     Optional.ofNullable(anomaly.details().damage()).ifPresent(damage -> detail.add(damage.label()));
@@ -206,6 +237,6 @@ public record ImageScenario(Configuration configuration, long images) implements
             plain ? Harm.PLAIN_LOSS : Harm.VIOLATION);
     long tested = OF_PROCESSES.contains(anomaly.kind()) ? effort.byProcess() : effort.images();
     long percent = Math.ceilDiv(100 * group.images(), Math.max(1, tested));
-    return new Occurrence(symptom, percent, group.message());
+    return new Occurrence(symptom, percent, group.message(), sameInput);
   }
 }

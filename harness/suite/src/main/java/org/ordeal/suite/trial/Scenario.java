@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
@@ -57,11 +58,17 @@ public sealed interface Scenario permits RunScenario, SearchScenario, ImageScena
   /**
    * The arguments of one try.
    *
+   * @param baseline the build on which the try may repeat a failure; null for none
    * @param spoiledBefore earlier tries of the kind that the harness left incomplete
    * @param progress takes the counters of a run
    */
   record TryOrder(
-      String system, long seed, long spoiledBefore, Invocation invocation, Progress progress) {}
+      String system,
+      @Nullable BuildName baseline,
+      long seed,
+      long spoiledBefore,
+      Invocation invocation,
+      Progress progress) {}
 
   /** Returns an odd seed that depends on the build, so that each build meets other cases. */
   static long firstSeed(String buildDigest, String id) {

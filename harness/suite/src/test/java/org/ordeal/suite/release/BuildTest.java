@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Verdict;
-import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.trial.BuildName;
 
 /** Runs of several builds before one gate. */
 class BuildTest {

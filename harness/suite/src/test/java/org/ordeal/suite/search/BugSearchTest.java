@@ -46,7 +46,7 @@ import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 import org.ordeal.suite.ledger.StoredTry;
-import org.ordeal.suite.policy.PlanContext.BuildName;
+import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.RunScenario;
 import org.ordeal.suite.trial.SearchScenario;
 

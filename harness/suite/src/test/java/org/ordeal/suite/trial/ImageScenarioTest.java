@@ -12,11 +12,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.RepeatedFailures;
+import org.ordeal.explore.results.RepeatedFailures.Turns;
 import org.ordeal.gate.Occurrence;
+import org.ordeal.gate.SameInput;
+import org.ordeal.gate.Samples;
 import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.store.Documents;
 
 class ImageScenarioTest {
   /** One failure, in 3 of 65 images. */
@@ -58,6 +63,20 @@ class ImageScenarioTest {
         .filteredOn(one -> one.symptom().anomaly().equals(anomaly))
         .map(Occurrence::amount)
         .containsExactly(percent);
+  }
+
+  @Test
+  void shouldGiveAFailureItsRepetitionsAlsoInTheLedger() throws IOException {
+    Turns turns = new Turns(List.of(true, true), List.of(false, true));
+    Documents.write(
+        directory.resolve(RepeatedFailures.FILE), new RepeatedFailures("old", Map.of(0, turns)));
+
+    Occurrence first = read(Map.of()).getFirst();
+
+    assertThat(first.sameInput())
+        .isEqualTo(
+            new SameInput("old", new Samples(List.of(1L, 1L)), new Samples(List.of(0L, 1L))));
+    assertThat(Documents.strict("It", Documents.text(first), Occurrence.class)).isEqualTo(first);
   }
 
   @Test
