@@ -10,7 +10,7 @@
   assessment:
     harm: LOSS
     likelihood: COMMON
-    needs: A partition separates the master and some producers from the slaves and the controllers for 20 s. Rarely, a planned change of the master suffices.
+    needs: A partition separates the master and some producers from the slaves and the controllers for 20 s. Rarely, a planned change of the master suffices, or a short outage of the controller.
     guarantee: &all-ack With allAckInSyncStateSet=true, a send succeeds only when every replica of the SyncStateSet has the message, so that it is not lost (docs/en/controller/deploy.md).
     status: UNREPORTED
     upstream: "It probably came with #9897, which changed this method. #5663 states the rule that it breaks."
@@ -49,8 +49,8 @@
 
       The controllers never got the request, and elect one of the slaves. When the partition ends, the former master truncates the messages that only it has.
 
-      The same happens without a partition when an operator elects another master. The slaves close their connections as soon as they hear of it. If the former master has not yet stepped down, it acknowledges the waiting sends alone.
-    seen: Seen in 21 of 21 runs of 5.5.0. A planned change of the master lost one message in one run of 5.5.1.
+      The same happens without a partition when an operator elects another master. The slaves close their connections as soon as they hear of it. If the former master has not yet stepped down, it acknowledges the waiting sends alone. A controller that was cut off for some seconds can also elect a slave when it returns, although the master is alive.
+    seen: Seen in 21 of 21 runs of 5.5.0. A planned change of the master lost one message in one run of 5.5.1. An outage of the controller of 7 s lost 27 in one of six simulated runs of 5.5.1 with an added `Thread.yield`, and in none of six without it.
     simulated: true
     run:
       system: rocketmq:5.5.1
@@ -74,11 +74,11 @@
 
         Controller 从未收到申请，于是选出一个 Slave。分区结束后，原 Master 截断只有它才有的消息。
 
-        没有分区、由运维人员选出另一个 Master 时，也会发生同样的事。Slave 一得知新 Master 就关闭连接。如果原 Master 尚未降级，它会独自确认等待中的发送。
-      seen: 5.5.0 的 21 次运行全部出现。在 5.5.1 的一次运行中，计划内的 Master 切换丢失了一条消息。
+        没有分区、由运维人员选出另一个 Master 时，也会发生同样的事。Slave 一得知新 Master 就关闭连接。如果原 Master 尚未降级，它会独自确认等待中的发送。被隔离数秒的 Controller 恢复后，也可能在 Master 仍然存活时选出一个 Slave。
+      seen: 5.5.0 的 21 次运行全部出现。在 5.5.1 的一次运行中，计划内的 Master 切换丢失了一条消息。Controller 中断 7 秒时，加入了一处 `Thread.yield` 的 5.5.1 在 6 次模拟运行中有 1 次丢失 27 条消息，未修改的版本 6 次均未丢失。
       remedy: 尚无已知配置能完全避免。minInSyncReplicas=2 可把损失限制在发送中的消息。
       trial: 设置后，各次运行丢失 1 至 167 条。
-      needs: 网络分区把 Master 和部分生产者与 Slave、Controller 隔开 20 秒。少数情况下，计划内的 Master 切换也会触发。
+      needs: 网络分区把 Master 和部分生产者与 Slave、Controller 隔开 20 秒。少数情况下，计划内的 Master 切换或 Controller 的短暂中断也会触发。
       guarantee: &all-ack-zh allAckInSyncStateSet=true 时，消息复制到 SyncStateSet 的每个副本后才返回成功，因而不会丢失（docs/en/controller/deploy.md）。
       upstream: "很可能由修改了该方法的 #9897 引入。#5663 说明了它所违反的规则。"
       repair: "在 `removeConnection` 中不修改 Master 的本地集合；Controller 同意之后，由 `setSyncStateSet` 修改。这样修改后，该发现的命令运行一次并通过：154 条已确认的消息无一丢失，等待中的发送均告失败。完整的修复还应保留 #9897 的意图：两个 Slave 同时故障时，发给 Controller 的申请应把两者都移除。"
