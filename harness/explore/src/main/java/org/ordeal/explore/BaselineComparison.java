@@ -56,17 +56,13 @@ public final class BaselineComparison {
     Documents.write(explored.resolve(RepeatedFailures.FILE), new RepeatedFailures(digest, turns));
   }
 
-  /** Repeats one failure after the other, until one has told the builds apart. */
+  /** Repeats every failure: the policy may accept the first that tells the builds apart. */
   static Map<Integer, Turns> compare(List<FailureGroup> groups, Repeater own, Repeater baseline)
       throws InterruptedException {
     Map<Integer, Turns> all = new TreeMap<>();
     for (int i = 0; i < groups.size(); i++) {
       if (groups.get(i).fails()) {
-        Turns turns = byTurns(groups.get(i), own, baseline);
-        all.put(i, turns);
-        if (turns.baseline().size() == BASELINE_TURNS && differ(turns)) {
-          break;
-        }
+        all.put(i, byTurns(groups.get(i), own, baseline));
       }
     }
     return all;

@@ -43,12 +43,14 @@ class BaselineComparisonTest {
   }
 
   @Test
-  void shouldGoOnAfterAnInheritedFailureAndEndAtTheFirstThatIsNot() throws InterruptedException {
+  void shouldRepeatEachFailureOnceIfItIsInheritedAndOftenIfItIsNot() throws InterruptedException {
     Map<Integer, Turns> turns =
         BaselineComparison.compare(
             List.of(NO_KEY, NO_TIMER, NO_TIMER), always(NO_KEY, NO_TIMER), always(NO_KEY));
 
-    assertThat(turns).containsOnlyKeys(0, 1).containsEntry(0, new Turns(List.of(), List.of(true)));
+    assertThat(turns)
+        .containsOnlyKeys(0, 1, 2)
+        .containsEntry(0, new Turns(List.of(), List.of(true)));
     assertThat(turns.get(1).own()).hasSize(BaselineComparison.OWN_TURNS).containsOnly(true);
     assertThat(turns.get(1).baseline())
         .hasSize(BaselineComparison.BASELINE_TURNS)

@@ -12,7 +12,7 @@ import org.ordeal.gate.TryResult.TryState;
  * one budget of false closings (Bonferroni). The repetition spends more than the nominal budget and
  * the exact test less, so the constants were chosen by simulation: see {@code BuildComparisonTest}.
  *
- * @param symptoms the number of different symptoms that the candidate has shown in the whole gate
+ * @param symptoms the number of different symptoms that the whole gate compares, or might have
  * @param repetition of the tries; those on real processes take minutes, so fewer are made
  * @param precedents see {@link #knowing}
  */
@@ -84,17 +84,13 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     return candidate.hits() == 1 && covers(precedents, candidate);
   }
 
-  /**
-   * Attributes a symptom that the candidate has shown.
-   *
-   * @param quietShorterTries tries of a shorter kind, in which the candidate did not show it again
-   */
-  public Attribution attribute(Samples candidate, Samples baseline, int quietShorterTries) {
+  /** Attributes a symptom that the candidate has shown. */
+  public Attribution attribute(Samples candidate, Samples baseline) {
     if (baseline.hits() == 0 && isFamiliar(candidate)) {
       int oneIn = isSimulated() ? FAMILIAR_ONE_IN : FAMILIAR_ONE_IN - 1;
       return candidate.size() >= oneIn ? Attribution.INHERITED : Attribution.NEEDS_TRIALS;
     }
-    Attribution byFrequency = byFrequency(candidate, baseline, quietShorterTries);
+    Attribution byFrequency = byFrequency(candidate, baseline);
     if (byFrequency == Attribution.REGRESSION || baseline.hits() == 0) {
       return byFrequency;
     }
@@ -102,7 +98,7 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     if (candidate.above(large).hits() == 0) {
       return byFrequency;
     }
-    return switch (byFrequency(candidate.above(large), baseline.above(large), quietShorterTries)) {
+    return switch (byFrequency(candidate.above(large), baseline.above(large))) {
       case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Attribution.LARGER;
       case NEEDS_TRIALS -> Attribution.NEEDS_TRIALS;
       case TOO_RARE, INHERITED -> byFrequency;
@@ -118,7 +114,7 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     return Math.max(MIN_LARGE, LARGE_FACTOR * baseline.median());
   }
 
-  private Attribution byFrequency(Samples candidate, Samples baseline, int quietShorterTries) {
+  private Attribution byFrequency(Samples candidate, Samples baseline) {
     List<SamplePair> both = List.of(new SamplePair(candidate, baseline));
     if (isClearlyMoreFrequent(both)) {
       return Attribution.REGRESSION;
@@ -129,7 +125,7 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
       return Attribution.INHERITED;
     }
     int oneIn = isSimulated() ? RARE_ONE_IN : REAL_RARE_ONE_IN;
-    boolean rare = candidate.size() + quietShorterTries >= oneIn * candidate.hits();
+    boolean rare = candidate.size() >= oneIn * candidate.hits();
     boolean exhausted =
         rare || (candidate.size() >= MAX_CANDIDATE_TRIES && SamplePair.chance(both) > SUSPICIOUS);
     if (!exhausted || baseline.size() < wantedOfBaseline(candidate)) {

@@ -46,6 +46,10 @@ final class BuildTries {
     return all;
   }
 
+  Set<String> kinds() {
+    return distinct.keySet();
+  }
+
   List<TryResult> undamaged() {
     return all.stream().filter(one -> one.state() != TryState.DAMAGED).toList();
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.TrialKind.Repetition;
@@ -63,7 +64,16 @@ final class Experiment {
   private final BuildTries baseline;
   private final int symptoms;
 
-  Experiment(GatePlan plan, BuildTries candidate, BuildTries baseline, int symptoms) {
+  /** Whether the policy accepts a symptom in a kind. */
+  private final BiPredicate<String, Symptom> accepted;
+
+  Experiment(
+      GatePlan plan,
+      BuildTries candidate,
+      BuildTries baseline,
+      int symptoms,
+      BiPredicate<String, Symptom> accepted) {
+    this.accepted = accepted;
     this.plan = plan;
     this.candidate = candidate;
     this.baseline = baseline;
@@ -159,8 +169,12 @@ final class Experiment {
     if (alone.attribution.isWorse()) {
       return alone;
     }
-    List<SamplePair> kinds =
+    List<String> kinds =
         simulatedKinds(cluster(kind)).stream()
+            .filter(other -> !isAccepted(other, symptom))
+            .toList();
+    List<SamplePair> pairs =
+        kinds.stream()
             .map(
                 other ->
                     new SamplePair(
@@ -168,10 +182,26 @@ final class Experiment {
                         underAnyFault(baseline.of(other), symptom)))
             .filter(pair -> pair.baseline().size() > 0)
             .toList();
-    return kinds.stream().filter(SamplePair::leansToCandidate).count() > 1
-            && comparison(kind).isClearlyMoreFrequent(kinds)
-        ? new Inquiry(Attribution.SPREAD, alone.candidate, alone.baseline, List.of())
-        : alone;
+    if (pairs.stream().filter(SamplePair::leansToCandidate).count() <= 1
+        || !comparison(kind).isClearlyMoreFrequent(pairs)) {
+      return alone;
+    }
+    // The baseline was tried where the candidate failed, so those kinds alone favour the baseline.
+    List<TryRequest> untried =
+        kinds.stream()
+            .filter(other -> baseline.complete(other) == 0)
+            .flatMap(other -> next(BuildRole.BASELINE, other, symptom).stream())
+            .toList();
+    Attribution answer = untried.isEmpty() ? Attribution.SPREAD : Attribution.NEEDS_TRIALS;
+    return new Inquiry(answer, alone.candidate, alone.baseline, untried);
+  }
+
+  /** Returns whether a kind has shown a symptom under a fault for which the policy accepts it. */
+  private boolean isAccepted(String kind, Symptom symptom) {
+    return candidate.of(kind).stream()
+        .flatMap(one -> one.occurrences().stream())
+        .map(Occurrence::symptom)
+        .anyMatch(own -> own.under(symptom.fault()).equals(symptom) && accepted.test(kind, own));
   }
 
   private List<String> simulatedKinds(String cluster) {
@@ -209,7 +239,7 @@ final class Experiment {
     boolean recurs = alone.hits() > 0;
     BuildComparison comparison =
         recurs ? comparison(kind).knowing(earlierAlone) : comparison(kind, symptom, twins);
-    Attribution attribution = comparison.attribute(own, earlier, recurs ? 0 : alone.size());
+    Attribution attribution = comparison.attribute(own, earlier);
     if (attribution == Attribution.TOO_RARE
         && isNewKindOfLoss(kind, symptom)
         && earlier.size() < triesForAFirstLoss(kind)) {
@@ -252,14 +282,19 @@ final class Experiment {
         : TRIES_FOR_A_FIRST_LOSS;
   }
 
-  /** Returns whether a plain message was lost in a cluster in which the baseline never lost one. */
+  /**
+   * Returns whether a plain message was lost in a cluster in which the baseline never lost one.
+   * Crash images reach states that runs hardly meet, so neither stands for the other.
+   */
   boolean isNewKindOfLoss(String kind, Symptom symptom) {
     String cluster = cluster(kind);
     return symptom.harm() == Harm.PLAIN_LOSS
         && baseline.undamaged().stream()
             .filter(one -> one.id().cluster().equals(cluster))
             .flatMap(one -> one.occurrences().stream())
-            .noneMatch(one -> one.symptom().harm() == Harm.PLAIN_LOSS);
+            .map(Occurrence::symptom)
+            .noneMatch(
+                one -> one.harm() == Harm.PLAIN_LOSS && one.ofImages() == symptom.ofImages());
   }
 
   /**
@@ -287,7 +322,7 @@ final class Experiment {
     }
     // The baseline has it too on this machine, so its older tries no longer count.
     BuildComparison comparison = comparison(kind);
-    Attribution today = comparison.attribute(worse.candidate, controls, 0);
+    Attribution today = comparison.attribute(worse.candidate, controls);
     List<TryRequest> next =
         today == Attribution.NEEDS_TRIALS && !BuildComparison.isSpent(worse.candidate, controls)
             ? next(comparison.nextTurn(worse.candidate, controls), kind, symptom)

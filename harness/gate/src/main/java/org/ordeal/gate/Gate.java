@@ -1,5 +1,7 @@
 package org.ordeal.gate;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,10 +61,12 @@ public final class Gate {
     }
     // A table of acknowledgements has dozens of cells, which chance hardly moves.
     long symptoms =
-        witnesses.keySet().stream()
+        Stream.concat(witnesses.keySet().stream(), recurringOnBaseline())
+            .distinct()
             .filter(one -> one.symptom.harm() != Harm.BEHAVIOUR && !recursAlone(one))
             .count();
-    experiment = new Experiment(plan, candidate, baseline, Math.toIntExact(symptoms));
+    experiment =
+        new Experiment(plan, candidate, baseline, Math.toIntExact(symptoms), this::isAccepted);
   }
 
   /**
@@ -75,10 +79,43 @@ public final class Gate {
     return new Gate(plan, candidate, baseline).decide();
   }
 
+  /**
+   * Returns the symptoms that the baseline has shown twice in a kind that the candidate has tried.
+   * Chance could have picked any of them for a comparison, so they share the budget too.
+   */
+  private Stream<KindSymptom> recurringOnBaseline() {
+    Set<KindSymptom> seen = new HashSet<>();
+    List<KindSymptom> again = new ArrayList<>();
+    for (String kind : candidate.kinds()) {
+      for (TryResult one : baseline.of(kind)) {
+        for (Symptom symptom :
+            one.occurrences().stream().map(Occurrence::symptom).collect(toSet())) {
+          if (!seen.add(new KindSymptom(kind, symptom))) {
+            again.add(new KindSymptom(kind, symptom));
+          }
+        }
+      }
+    }
+    return again.stream().distinct().filter(this::counts);
+  }
+
   /** Returns whether a shorter kind shows the symptom too: that is no further symptom. */
   private boolean recursAlone(KindSymptom shown) {
     String shorter = plan.kind(shown.kind).shorter().get(shown.symptom.fault());
     return shorter != null && witnesses.containsKey(new KindSymptom(shorter, shown.symptom));
+  }
+
+  private boolean isAccepted(String kind, Symptom symptom) {
+    return plan.demands().stream()
+        .filter(demand -> demand.kinds().contains(kind))
+        .anyMatch(
+            demand ->
+                plan.acceptances().stream()
+                    .anyMatch(one -> one.isAbout(demand.rule(), symptom) && accepts(one, symptom)));
+  }
+
+  private boolean accepts(Acceptance acceptance, Symptom symptom) {
+    return acceptance.covers(symptom) && !plan.today().isAfter(acceptance.until());
   }
 
   private boolean counts(KindSymptom shown) {
@@ -245,10 +282,7 @@ public final class Gate {
                 Comparator.comparing((Acceptance one) -> one.covers(symptom))
                     .thenComparing(Acceptance::until))
             .orElse(null);
-    boolean accepted =
-        acceptance != null
-            && acceptance.covers(symptom)
-            && !plan.today().isAfter(acceptance.until());
+    boolean accepted = acceptance != null && accepts(acceptance, symptom);
     Standing closing = symptom.harm().breaks() ? Standing.BROKEN : Standing.UNDECIDED;
     if (accepted || plan.baseline() == BaselineSource.NONE) {
       Samples own = Samples.of(candidate.of(shown.kind), symptom);

@@ -12,6 +12,14 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
 
   public static final String NO_FAULT = "none";
 
+  /** The fault of the symptoms of an exploration. */
+  public static final String CRASH_IMAGES = "crash-images";
+
+  /** Returns whether an exploration has shown it, and not a cluster under load. */
+  public boolean ofImages() {
+    return fault.equals(CRASH_IMAGES);
+  }
+
   Symptom under(String other) {
     return new Symptom(other, anomaly, detail, place, harm);
   }

@@ -139,8 +139,7 @@ class BuildComparisonTest {
     BuildComparison comparison =
         new BuildComparison(1, Repetition.EXACT)
             .knowing(earlier.symptom().under("pause"), cluster, gate.baseline);
-    assertThat(
-            comparison.attribute(new Samples(List.of(amount, 0L, 0L)), new Samples(List.of(0L)), 0))
+    assertThat(comparison.attribute(new Samples(List.of(amount, 0L, 0L)), new Samples(List.of(0L))))
         .isEqualTo(answer);
   }
 
@@ -231,6 +230,23 @@ class BuildComparisonTest {
     assertThat(closed).isLessThanOrEqualTo(GATES * 15 / 100);
   }
 
+  /** The baseline is first tried only where the candidate has failed. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20})
+  void shouldSeldomCloseForOneFlakySymptomThatBothBuildsHaveUnderEachFault(int storedTries) {
+    FakeBuild both = (_, random) -> random.nextDouble() < 0.3 ? List.of(FAMILIAR) : List.of();
+    int closed = 0;
+    for (int seed = 0; seed < GATES; seed++) {
+      FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
+      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 1));
+      closed += gate.stored(both, storedTries).play(both, both).open() ? 0 : 1;
+    }
+    System.out.printf(
+        "equal builds with one flaky symptom, %d stored tries: %d of %d gates closed%n",
+        storedTries, closed, GATES);
+    assertThat(closed).isLessThanOrEqualTo(GATES * 6 / 100);
+  }
+
   @Test
   void shouldNotPoolKindsWithOtherRates() {
     var common = new SamplePair(new Samples(List.of(1L, 1L)), new Samples(List.of(0L)));
@@ -245,9 +261,9 @@ class BuildComparisonTest {
     BuildComparison comparison = new BuildComparison(1, Repetition.EXACT);
     Samples rare = new Samples(List.of(0L, 0L, 0L, 0L, 1L));
 
-    assertThat(comparison.attribute(new Samples(List.of(1L)), rare, 0))
+    assertThat(comparison.attribute(new Samples(List.of(1L)), rare))
         .isEqualTo(Attribution.NEEDS_TRIALS);
-    assertThat(comparison.attribute(new Samples(List.of(1L, 0L)), rare, 0))
+    assertThat(comparison.attribute(new Samples(List.of(1L, 0L)), rare))
         .isEqualTo(Attribution.INHERITED);
   }
 
@@ -258,7 +274,7 @@ class BuildComparisonTest {
     Samples candidate = hitting(own, BuildComparison.MAX_CANDIDATE_TRIES);
     Samples baseline = hitting(earlier, BuildComparison.MAX_BASELINE_TRIES);
 
-    assertThat(new BuildComparison(100, Repetition.EXACT).attribute(candidate, baseline, 0))
+    assertThat(new BuildComparison(100, Repetition.EXACT).attribute(candidate, baseline))
         .isEqualTo(answer);
     assertThat(BuildComparison.isSpent(candidate, baseline)).isTrue();
   }
@@ -288,9 +304,9 @@ class BuildComparisonTest {
     Samples more = new Samples(List.of(406L));
     Samples fewer = new Samples(List.of(405L));
 
-    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(more, fewer, 0))
+    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(more, fewer))
         .isEqualTo(Attribution.INHERITED);
-    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(fewer, more, 0))
+    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(fewer, more))
         .isEqualTo(Attribution.INHERITED);
   }
 }

@@ -120,6 +120,46 @@ class GateTest {
     assertThat(gate.play(LOSING, LOSING).open()).isEqualTo(open);
   }
 
+  @ParameterizedTest
+  @CsvSource({"crash-images, BROKEN", "partition, RARE"})
+  void shouldTakeNoLossOfCrashImagesAsALossOfTheCluster(String fault, Standing standing) {
+    Symptom lost = FakeGate.shown("lost", Harm.PLAIN_LOSS, 1).symptom().under(fault);
+    gate.kinds.put("other", new TrialKind("other", Repetition.TIMED, Map.of()));
+    gate.baseline.add(
+        gate.result("other", 0, 1, TryState.COMPLETE, List.of(new Occurrence(lost, 1, ""))));
+
+    assertThat(standing(gate.play(once(Harm.PLAIN_LOSS), SOUND))).isEqualTo(standing);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, INHERITED", "false, BROKEN"})
+  void shouldAddUpNoAcceptedFailureAgainstAnotherRow(boolean accept, Standing third) {
+    FakeGate wide = new FakeGate(1);
+    List.of("a", "b", "c").forEach(kind -> wide.rule(kind, Repetition.EXACT, 2));
+    for (String rule : accept ? List.of("a", "b") : List.<String>of()) {
+      wide.acceptances.add(new Acceptance(rule, "kill", "lost", "", "known", FakeGate.TODAY));
+    }
+    FakeBuild older = (kind, random) -> (kind.equals("c") ? LOSING : SOUND).run(kind, random);
+
+    GateDecision decision = wide.stored(older, 8).play(LOSING, older);
+
+    assertThat(decision.rows().getLast().standing()).isEqualTo(third);
+  }
+
+  @Test
+  void shouldNotCallASymptomRareBecauseItsFaultAloneLacksIt() {
+    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
+    gate.kinds.put("alone", new TrialKind("alone", Repetition.TIMED, Map.of()));
+    for (int i = 0; i < 3; i++) {
+      gate.candidate.add(gate.result("alone", i, i, TryState.COMPLETE, List.of()));
+    }
+    FakeBuild worse =
+        (kind, random) ->
+            (kind.equals("real") ? always(Harm.VIOLATION, 1) : SOUND).run(kind, random);
+
+    assertThat(standing(gate.play(worse, SOUND))).isEqualTo(Standing.BROKEN);
+  }
+
   private static FakeBuild repeated(Samples own, Samples earlier) {
     Symptom lost = FakeGate.shown("lost", Harm.PLAIN_LOSS, 20).symptom();
     return (_, _) -> List.of(new Occurrence(lost, 20, "", new SameInput("old", own, earlier)));

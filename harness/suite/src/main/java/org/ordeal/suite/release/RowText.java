@@ -204,7 +204,7 @@ final class RowText {
             .filter(one -> !one.isEmpty())
             .collect(joining("; "));
     String often = "in %d of %s".formatted(own.hits(), tries(own.size()));
-    boolean ofImages = symptom.fault().equals(ImageScenario.FAULT);
+    boolean ofImages = symptom.ofImages();
     boolean lost = symptom.anomaly().equals(AnomalyKind.LOST.id()) && !ofImages;
     String what =
         switch (symptom.harm()) {
@@ -267,8 +267,8 @@ final class RowText {
           case SPREAD ->
               "; %s: a regression, as the trials of all faults show together".formatted(baseline);
           case LARGER ->
-              (finding.symptom().fault().equals(ImageScenario.FAULT)
-                      ? "; a regression: in %.0f %% of the images, and in %.0f %% on the baseline (medians)"
+              (finding.symptom().ofImages()
+                      ? "; a regression: %.0f images with it for 100 without, and %.0f on the baseline (medians)"
                       : "; a regression: %.0f in a try, and %.0f on the baseline (medians)")
                   .formatted(own.median(), earlier.median());
           case NEEDS_TRIALS ->

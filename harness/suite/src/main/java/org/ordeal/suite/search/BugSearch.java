@@ -270,8 +270,7 @@ public final class BugSearch implements AutoCloseable {
       BuildComparison comparison =
           ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values()));
       Attribution answer;
-      while ((answer =
-                  comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom), 0))
+      while ((answer = comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom)))
               == Attribution.NEEDS_TRIALS
           && !worse
           && budget.hasTime()) {

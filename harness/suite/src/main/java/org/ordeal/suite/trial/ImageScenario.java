@@ -52,11 +52,12 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
 public record ImageScenario(Configuration configuration, long images) implements Scenario {
 
   /** The fault of the row of an exploration. */
-  public static final String FAULT = "crash-images";
+  public static final String FAULT = Symptom.CRASH_IMAGES;
 
   /** The anomalies for which only the few starts of a real broker look. */
   private static final Set<AnomalyKind> OF_PROCESSES =
       Set.of(
+          AnomalyKind.DAMAGED_STORE,
           AnomalyKind.VANISHED,
           AnomalyKind.GROUP_OFFSET_REGRESSION,
           AnomalyKind.EARLY_DELIVERY,
@@ -216,7 +217,10 @@ public record ImageScenario(Configuration configuration, long images) implements
     return new Samples(failed.stream().map(one -> one ? 1L : 0L).toList());
   }
 
-  /** The amount is a percentage, since the number of images depends on the machine's speed. */
+  /**
+   * The amount is the number of failing images for 100 others. The number of all images depends on
+   * the machine's speed, and a percentage could not grow beyond 100.
+   */
   private static Occurrence occurrence(
       FailureGroup group, Effort effort, @Nullable SameInput sameInput) {
     ImageAnomaly anomaly = group.anomaly();
@@ -226,6 +230,8 @@ public record ImageScenario(Configuration configuration, long images) implements
       detail.add("without a crash");
     } else if (group.shrunk()) {
       detail.addAll(group.cause());
+    } else {
+      detail.add("cause unknown"); // No detail would mean that the image lacks no write.
     }
     boolean plain = anomaly.kind() == AnomalyKind.LOST || anomaly.kind() == AnomalyKind.UNEXPECTED;
     Symptom symptom =
@@ -236,7 +242,7 @@ public record ImageScenario(Configuration configuration, long images) implements
             LossPlace.NONE,
             plain ? Harm.PLAIN_LOSS : Harm.VIOLATION);
     long tested = OF_PROCESSES.contains(anomaly.kind()) ? effort.byProcess() : effort.images();
-    long percent = Math.ceilDiv(100 * group.images(), Math.max(1, tested));
-    return new Occurrence(symptom, percent, group.message(), sameInput);
+    long odds = Math.ceilDiv(100 * group.images(), Math.max(1, tested - group.images()));
+    return new Occurrence(symptom, odds, group.message(), sameInput);
   }
 }

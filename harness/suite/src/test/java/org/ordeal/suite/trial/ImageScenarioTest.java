@@ -49,11 +49,12 @@ class ImageScenarioTest {
   @CsvSource({
     "unexpected, 3, 65, 5",
     "unexpected, 30, 650, 5",
-    "unexpected, 30, 65, 47",
-    "vanished, 3, 650, 100"
+    "unexpected, 30, 65, 86",
+    "unexpected, 65, 65, 6500",
+    "vanished, 3, 650, 300"
   })
-  void shouldMeasureAFailureByItsShareOfTheImagesThatTestedIt(
-      String anomaly, int failing, int all, long percent) throws IOException {
+  void shouldMeasureAFailureByItsOddsAmongTheImagesThatTestedIt(
+      String anomaly, int failing, int all, long odds) throws IOException {
     assertThat(
             read(
                 Map.of(
@@ -62,7 +63,7 @@ class ImageScenarioTest {
                     "\"effort\": {\"images\": 65", "\"effort\": {\"images\": " + all)))
         .filteredOn(one -> one.symptom().anomaly().equals(anomaly))
         .map(Occurrence::amount)
-        .containsExactly(percent);
+        .containsExactly(odds);
   }
 
   @Test
@@ -84,6 +85,6 @@ class ImageScenarioTest {
     assertThat(read(Map.of("\"permitted\": true", "\"permitted\": false")))
         .filteredOn(one -> one.symptom().anomaly().equals("lost"))
         .map(one -> one.symptom().detail())
-        .containsExactly("a page of the commit log", "");
+        .containsExactly("a page of the commit log", "cause unknown");
   }
 }
