@@ -21,11 +21,12 @@ final class GatePreview {
   static List<String> lines(List<BuildGate> builds, List<MissingTry> missing, Testbed testbed) {
     List<String> lines = new ArrayList<>();
     for (BuildGate gate : builds) {
+      // A preview fetches no release, so it may not know the digests.
       lines.add(
-          ReleaseGate.describe(gate.build)
+          gate.build.system()
               + (gate.baseline == null
                   ? ", without a baseline: every failure closes the gate"
-                  : ", compared with " + ReleaseGate.describe(gate.baseline.name())));
+                  : ", compared with " + gate.baseline.name().system()));
       gate.plan
           .rules()
           .forEach(
