@@ -17,6 +17,7 @@ import org.ordeal.model.run.ScriptStep;
 public enum CompoundFault implements Labeled {
   BLACKOUT,
   CLEAN_RESTART,
+  CLOCK_BACK,
   CLOCK_STEP,
   CUT_OFF,
   CUT_OFF_AHEAD,

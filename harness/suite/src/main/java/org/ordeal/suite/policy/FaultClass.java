@@ -76,7 +76,7 @@ public enum FaultClass implements Labeled {
               List.of(Stream.of("disk-stall", "slow-fsync", "disk-nearly-full", "disk-error"));
           case ANY_TRANSITION ->
               List.of(
-                  Stream.of("clock-step", "refused-writes"),
+                  Stream.of("clock-step", "clock-back", "refused-writes"),
                   only(elects, raft ? "cut-off-and-back" : "kill-and-back"),
                   only(
                       raft ? cluster.groupSize() == 3 : replicas,

@@ -185,7 +185,7 @@ class PlanningTest {
       })
   void shouldTakeEachClusterThroughTheTransitionsThatItCanHave(String keys, @Nullable String own) {
     GateSetup setup = simulating(GateSetup.of("transitions: [{name: t, " + keys + "}]"));
-    String all = "clock-step refused-writes clean-restart kill-work-due blackout ";
+    String all = "clock-step clock-back refused-writes clean-restart kill-work-due blackout ";
 
     assertThat(setup.testing(APACHE).decide(store).rows())
         .extracting(row -> row.name().replace("t: ", ""))
