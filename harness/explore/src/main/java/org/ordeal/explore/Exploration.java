@@ -189,9 +189,28 @@ public final class Exploration {
     compared = true;
   }
 
-  /** Makes {@link #run} try no image, so that it finds only the failures that need no crash. */
-  void endAfterLoad() {
+  /**
+   * Records the load in place of {@link #run}, and tries no image.
+   *
+   * @return the anomalies that need no crash; empty if the load could not be judged
+   */
+  Optional<List<ImageAnomaly>> loadAlone()
+      throws IOException, ClusterException, InterruptedException {
     endsAfterLoad = true;
+    try (ExplorationFixture fixture =
+        new ExplorationFixture(system, cluster, spec.metadata(), directory)) {
+      try {
+        explore(fixture, null);
+      } finally {
+        interrupted = Thread.interrupted(); // The fixture must still unmount its disks.
+      }
+    }
+    if (interrupted) {
+      throw new InterruptedException("The load was interrupted.");
+    }
+    return inconclusive.isEmpty()
+        ? Optional.of(withoutCrash.stream().map(FailureGroup::anomaly).toList())
+        : Optional.empty();
   }
 
   /** Returns whether an interrupt has ended {@link #run}. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.explore.check.ImageAnomaly;
-import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.model.failure.OrdealException;
@@ -40,8 +39,11 @@ final class FailureRepeater implements BaselineComparison.Repeater, AutoCloseabl
   @Override
   public Optional<List<ImageAnomaly>> repeat(FailureGroup group) throws InterruptedException {
     try {
-      return group.directory().isEmpty() ? load() : Optional.of(recover(group));
+      return group.directory().isEmpty()
+          ? new Exploration(spec, scratch, true, _ -> {}).loadAlone()
+          : Optional.of(recover(group));
     } catch (ClosedByInterruptException asked) {
+      boolean _ = Thread.interrupted(); // The clusters must still be closed.
       throw new InterruptedException("The repetition of a failure was interrupted.");
     } catch (IOException | ClusterException | OrdealException unfit) {
       return Optional.empty(); // Whole explorations compare the builds then, and name the cause.
@@ -54,18 +56,6 @@ final class FailureRepeater implements BaselineComparison.Repeater, AutoCloseabl
       images = new Exploration(spec, scratch, false, _ -> {}).open(explored);
     }
     return images.recover(explored.resolve(group.directory())).anomalies();
-  }
-
-  private Optional<List<ImageAnomaly>> load() throws IOException, InterruptedException {
-    Exploration again = new Exploration(spec, scratch, true, _ -> {});
-    again.endAfterLoad();
-    ExplorationResults results = again.run(null, List.of());
-    if (again.wasInterrupted()) {
-      throw new InterruptedException("The repetition of a load was interrupted.");
-    }
-    return results.inconclusive().isEmpty()
-        ? Optional.of(results.groups().stream().map(FailureGroup::anomaly).toList())
-        : Optional.empty();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.ordeal.detection;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -7,11 +8,16 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cli.Main;
+import org.ordeal.explore.BaselineComparison;
 import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.RepeatedFailures;
+import org.ordeal.explore.results.RepeatedFailures.Turns;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
@@ -42,6 +48,26 @@ class ExploreChaosIT {
     assertThat(ExplorationResults.read(failed).groups())
         .anyMatch(group -> group.anomaly().kind() == AnomalyKind.NOT_DURABLE);
     explore(1, "--image", failed.resolve(image).toString());
+  }
+
+  /** The image lacks a sync of the mutant, so only the load can tell the builds apart. */
+  @Test
+  void shouldRepeatAnEarlyAcknowledgementOnABaselineThatHasNone() throws Exception {
+    assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
+    explore(1, "--time", "1s", "--seed", "1", "--system", "mutant:ack-before-fsync");
+    Path failed = store.resolve("latest").toRealPath();
+    ExplorationResults results = ExplorationResults.read(failed);
+
+    BaselineComparison.write(failed, results.subject().spec(), "reference", "digest");
+
+    Map<AnomalyKind, Turns> turns = new HashMap<>();
+    RepeatedFailures.read(failed)
+        .orElseThrow()
+        .groups()
+        .forEach((group, own) -> turns.put(results.groups().get(group).anomaly().kind(), own));
+    assertThat(turns)
+        .containsEntry(AnomalyKind.LOST, new Turns(List.of(), List.of(true)))
+        .containsEntry(AnomalyKind.NOT_DURABLE, new Turns(nCopies(5, true), nCopies(7, false)));
   }
 
   /** The fast way uses Apache's classes by reflection; if it breaks, a search only gets slow. */
