@@ -40,6 +40,31 @@
  *
  * <p>The weaker acknowledgements 10, 11 and 12 (FLUSH_DISK_TIMEOUT, SLAVE_NOT_AVAILABLE,
  * FLUSH_SLAVE_TIMEOUT) are never given.
+ *
+ * <p><b>Limits.</b> Everything that clients can grow has a limit. These are the values with the
+ * default heap of 256 MiB, each with what happens beyond it:
+ *
+ * <ul>
+ *   <li>Large frames that are incomplete: 48 MiB. The connection is not read.
+ *   <li>Requests without an answer: a quarter of the heap. Code 2; from half of that limit, pulls
+ *       and pops do not wait.
+ *   <li>Unsent answers and small incomplete frames: a quarter of the heap. The connection is
+ *       closed; from half of that limit, pulls are told to retry.
+ *   <li>Topics, groups, offsets and locks: an eighth of the heap, about 130,000 offsets. Code 2.
+ *   <li>Queues with messages: about 32,000, and 8,192 in one topic. Refused; a delayed message for
+ *       an empty queue waits, with all behind it, until a topic is deleted.
+ *   <li>Clients and subscriptions: a sixteenth of the heap. Code 2.
+ *   <li>Timed and invisible messages: 1,000,000. Open transactions: 100,000. Code 2.
+ *   <li>A JSON body: 500,000 tokens. Acks in one request: 16,384. Messages in a batch: 10,000.
+ *       Refused.
+ *   <li>Answers of clients to one request 223: 2 MiB. Queues in an answer to request 400: 4 MiB.
+ *       Code 1.
+ *   <li>Brokers and their topics in a NameServer: an eighth of its heap. Code 2; known brokers can
+ *       renew their registration.
+ *   <li>Keys and values in a NameServer: 1 MiB. An unpacked registration: 16 MiB. Refused.
+ * </ul>
+ *
+ * <p>The indexes take about 1 MiB of heap for each GiB of log, and 1 MiB for 20 million keys.
  */
 @NullMarked
 package org.ordeal.broker;

@@ -87,6 +87,16 @@
  * <p>Elections: a follower that has heard nothing for T to 5T/3 (600 ms by default) asks for votes,
  * first whether it would get them. While the leader's connection is open, it waits for 3T ({@code
  * ElectionGuard}).
+ *
+ * <p>A leader steps down after 3T without answers from a majority. T is {@code
+ * ordealElectionTimeoutMillis}. A machine that starves the brokers still causes elections: on two
+ * cores with a load average of 47, a new group reached term 32 in two minutes. Term and vote are
+ * synced in both flush modes.
+ *
+ * <p>Repairs: a member repairs damage when a reader finds it, and checks its whole log after each
+ * start and once a day ({@code Healing}). It rebuilds derived files, and copies damaged records
+ * from another member, even without a leader. Damage to the last 200 ms before a crash can look
+ * like a torn write, and is then cut off.
  */
 @NullMarked
 package org.ordeal.replication;
