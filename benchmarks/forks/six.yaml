@@ -1,5 +1,5 @@
-# Six of the first ten forks. The first policy was written with them in view, so they are
-# regression tests, and no score. docs/developers/forks.md describes this file.
+# Six of the first ten invented durability bugs. The first policy was written with them in view, so
+# they are regression tests, and no score. docs/developers/forks.md describes this file.
 release: 5.5.1
 forks:
   - name: position-after-force

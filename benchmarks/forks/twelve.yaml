@@ -1,3 +1,4 @@
+# Twelve invented durability bugs.
 release: 5.5.1
 forks:
   # Flush

@@ -22,6 +22,62 @@ import org.ordeal.model.failure.UsageException;
 /**
  * One change to a class. It must match exactly one place. Immutable.
  *
+ * <p>In YAML, {@code type} is called {@code class}. It may be in any jar of the servers, DLedger's
+ * too; an anonymous class is {@code CommitLog$1}. Lambdas belong to their {@code method}. {@code
+ * line} is needed if the place occurs in several lines, or if the method is overloaded (then give
+ * the line of any of its statements). All matches in that line are changed. Quote {@code code}, or
+ * use YAML's block style, if it has a colon before a blank, or {@code #} after a blank. A rule that
+ * matches no place or several, code that does not compile, and byte code that does not verify are
+ * errors (exit code 64).
+ *
+ * <p><b>Places.</b> {@code at} says where the code goes:
+ *
+ * <ul>
+ *   <li>{@code call NAME} replaces a call of that method. {@code $0} is the receiver, and {@code
+ *       $1}, {@code $2}, ... are the arguments. {@code $proceed($$)} makes the original call.
+ *       Assign the result to {@code $_}, also if the caller ignores it.
+ *   <li>{@code read NAME} replaces a read of that field. {@code $proceed()} is the value. Assign
+ *       {@code $_}.
+ *   <li>{@code write NAME} replaces an assignment to that field. {@code $1} is the value, and
+ *       {@code $proceed($1)} assigns it.
+ *   <li>{@code entry} runs before the method, and may return. {@code $1}, {@code $2}, ... are the
+ *       parameters, and may be assigned.
+ *   <li>{@code exit} runs before each return. {@code $_} is the result, and may be assigned.
+ *   <li>{@code line} runs before the statement that begins in the given line, and may assign local
+ *       variables.
+ *   <li>{@code body} replaces the method, which is no constructor, and must return its result.
+ *       {@code $1}, {@code $2}, ... are the parameters.
+ *   <li>{@code new-field} declares a field, such as {@code private long last = -1L;}.
+ * </ul>
+ *
+ * <p>Forks and rules apply in order, and line numbers never shift. Code can use the fields and
+ * methods of its class; at {@code call}, {@code read} and {@code write}, local variables too.
+ *
+ * <p><b>Language.</b> Javassist compiles the code
+ * (https://www.javassist.org/tutorial/tutorial2.html), and its Java is old:
+ *
+ * <ul>
+ *   <li>There are no generics, lambdas, for-each loops, varargs or automatic boxing. Write casts,
+ *       {@code Long.valueOf(n)}, and {@code 0L} for a {@code long}.
+ *   <li>A class of another package than the rule's class or {@code java.lang} needs its full name.
+ *   <li>The outer object is {@code this$0}. A nested class uses private members of its outer class
+ *       through generated methods, so the place is, for example, {@code call access$200}. {@code
+ *       javap -p -c -l} shows all calls with their lines.
+ *   <li>Constants and operators are no places. Change an operand, or assign the variable in the
+ *       next line.
+ * </ul>
+ *
+ * <p><b>Common rules.</b>
+ *
+ * <ul>
+ *   <li>Drop a call: {@code code: ""}, or {@code $_ = true;} if it has a result.
+ *   <li>Change an argument: {@code $_ = $proceed($1 - 1L, $2);}
+ *   <li>Skip a call now and then: {@code if ($1 < 4096) $proceed($$);}
+ *   <li>Swallow an error: {@code try { $proceed($$); } catch (java.io.IOException e) {}}
+ *   <li>Swap two calls: drop the first, and make it after {@code $proceed($$);} in a rule for the
+ *       second.
+ * </ul>
+ *
  * @param type binary name of the class, with {@code $} before a nested one
  * @param method its name, that of the class for a constructor; null only for {@code new-field}
  * @param at a {@link ForkSite}; after {@code call}, {@code read} and {@code write} follows a name
