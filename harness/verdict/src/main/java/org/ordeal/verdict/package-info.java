@@ -35,6 +35,10 @@
  * may fail, and no broken run may pass. {@code CorpusTest} judges stored real runs, and {@code
  * SabotageTest} damages them at random: no damaged run may pass. {@code EnginesAgreeTest} compares
  * each linearizability engine with a search through all orders.
+ *
+ * <p><b>Holds.</b> A send that begins while a fault holds the replicas that it needs must not be
+ * acknowledged before the hold ends. A SyncStateSet may shrink, so one held slave counts only if
+ * the controller reports a complete set before and after.
  */
 @NullMarked
 package org.ordeal.verdict;

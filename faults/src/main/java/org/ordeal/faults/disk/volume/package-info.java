@@ -41,6 +41,22 @@
  *   <li>Truncated to nothing, closed, then written: empty.
  *   <li>Rewritten after truncation, still open: empty.
  * </ul>
+ *
+ * <p>The fault disk also keeps more than a real disk in these cases, so a program may pass here and
+ * lose data there:
+ *
+ * <ul>
+ *   <li>A sync request of FUSE has no range, so {@code msync} also makes durable what {@code write}
+ *       wrote elsewhere in the file.
+ *   <li>Data is written back after 30 s; real ext4 had committed nothing after 38 s.
+ *   <li>Above 128 MiB of dirty data, write-back goes on while a disk hangs or fails.
+ *   <li>On {@code ext4}, write-back and a punched hole commit earlier changes of names at once.
+ * </ul>
+ *
+ * <p>A dirty page of a memory map is in the kernel's page cache until {@code msync} or the kernel's
+ * own write-back. It reaches the daemon up to 30 s late, so it can be lost for about 60 s. {@code
+ * sync(2)} and {@code syncfs(2)} do not reach the daemon. The disk has no access times, access
+ * control lists or {@code SEEK_HOLE}. A slow sync blocks {@code write(2)} to that file.
  */
 @NullMarked
 package org.ordeal.faults.disk.volume;
