@@ -12,6 +12,28 @@ import org.ordeal.history.FaultTraits;
 /**
  * A way to break a cluster. Implementations are found by {@link java.util.ServiceLoader}, have a
  * public constructor without parameters, hold no state and are safe for use by several threads.
+ *
+ * <p>An implementation must:
+ *
+ * <ul>
+ *   <li>declare what it can do to data and to leadership ({@link #traits}). Ordeal trusts these
+ *       traits and the fault's evidence: a fault with {@code DROPS_UNSYNCED} is treated like {@code
+ *       power-loss}. A loss under a fault with unknown traits makes the run {@code unknown};
+ *   <li>if it has its own {@link #options} for targets, refuse impossible ones before the run
+ *       starts ({@link #refusal}), and choose nodes with the given generator ({@link #choose});
+ *   <li>return from {@link #inject} only when it is active and the first evidence is recorded, as
+ *       in a {@code WitnessedInjection};
+ *   <li>heal completely, verify this, and leave other faults on the same node or link active;
+ *   <li>call {@code tookEffect(false)} if there is no evidence that it was active: the run is then
+ *       {@code unknown}.
+ * </ul>
+ *
+ * <p>A fault that certainly stops a link, a node or all its syncs until it is healed should declare
+ * this with the fact {@code LINK_HELD}, {@code NODE_HELD} or {@code SYNCS_HELD} in its evidence.
+ * Acknowledgements during it are then checked.
+ *
+ * <p>A fault needs two tests: one that shows its effect, and one that shows that other nodes are
+ * not affected and that nothing remains after healing.
  */
 public interface Fault {
 

@@ -31,6 +31,9 @@ import org.ordeal.replication.state.ReplicaStore;
  *
  * <p>Instead, this refuses the request and tells from which index on the logs differ. JRaft's
  * probing has found the last entry in common by then, so the index is exact.
+ *
+ * <p>This does not handle a leader whose log begins after the last common entry and whose snapshot
+ * is older than the member's checkpoint. {@code ForgottenEntriesIT} tests the other cases.
  */
 final class CommittedGuard extends AppendEntriesRequestProcessor {
   /**

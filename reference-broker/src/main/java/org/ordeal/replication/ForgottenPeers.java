@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>JRaft has no call for it, so this reaches for two of its fields; a version without them fails
  * when this class is loaded.
+ *
+ * <p>{@code ReplicaGroupIT} tests this.
  */
 final class ForgottenPeers {
   private static final Logger LOG = LoggerFactory.getLogger(ForgottenPeers.class);

@@ -14,6 +14,19 @@ import org.ordeal.workloads.control.Layout;
  *
  * <p>Found by {@link java.util.ServiceLoader} in the harness (which asks what to run and to check)
  * and in each client node (which runs the program). Implementations have no state.
+ *
+ * <p>Rules for an implementation:
+ *
+ * <ul>
+ *   <li>Use only the given {@code random} for random choices, so that the same seed gives the same
+ *       steps.
+ *   <li>Record {@code invoke} before you send anything. If an outcome is in doubt, record {@code
+ *       info}, never {@code fail}.
+ * </ul>
+ *
+ * <p>{@code QueueTraffic} spreads a load over the queues, and {@code Operations} has the recorded
+ * operations on them: send, read, poll, commit. {@code ClientProgram} also has methods for consumer
+ * groups and late messages.
  */
 public interface Workload {
 
