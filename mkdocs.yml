@@ -41,7 +41,7 @@ nav:
   - How to:
       - Gate a build: [how-to/chaos.md, how-to/policy.md, how-to/gate-rules.md, how-to/summary.md, how-to/coverage.md]
       - Find bugs: [how-to/faults.md, how-to/simulation.md, how-to/spec.md, how-to/acknowledgements.md, how-to/search.md, how-to/explore.md, how-to/conformance.md, how-to/exec.md, how-to/histories.md, how-to/containers.md]
-      - Your cluster: [how-to/lint.md, how-to/settings.md, how-to/compare.md, how-to/matrix.md, how-to/speed.md, how-to/incident.md, how-to/audit.md]
+      - Your cluster: [how-to/lint.md, how-to/settings.md, how-to/compare.md, how-to/speed.md, how-to/incident.md, how-to/audit.md]
       - Your clients: [how-to/program.md, how-to/cluster.md]
   - Results:
       - choosing.md

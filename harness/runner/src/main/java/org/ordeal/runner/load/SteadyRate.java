@@ -9,6 +9,10 @@ import java.util.TreeMap;
  * Finds out when the rate of a closed load has stopped rising, as it does while JVMs warm up. With
  * a fixed number of operations under way a steady rate means a steady latency (Little's law). Not
  * safe for use by several threads.
+ *
+ * <p>In a steady state, the second half of the warm-up is divided into three periods, whose rates
+ * differ by less than 15 %. The periods last at least 10 s, and begin after at least 20,000
+ * operations. The steady rate is their mean.
  */
 public final class SteadyRate {
 
