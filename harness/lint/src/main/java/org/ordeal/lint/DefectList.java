@@ -11,7 +11,12 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.findings.KnownDefects;
 
-/** Names the known defects that fit a release and its brokers' settings. Thread-safe. */
+/**
+ * Names the known defects that fit a release and its brokers' settings. Thread-safe.
+ *
+ * <p>A defect is a warning if a release repairs it, its harm is not minor, and it needs no more
+ * than one kill or partition. The others are notes.
+ */
 public final class DefectList {
   private static final int DESCRIBED = 3;
 
