@@ -9,9 +9,9 @@ import org.ordeal.model.configuration.SystemTraits;
  * A family of systems, found by {@link java.util.ServiceLoader}: {@code rocketmq:<version>}. Has a
  * public constructor without parameters and holds no state.
  *
- * <p>A system describes a broker software: its class path, its ports, and the property files for
- * each topology. It is independent of proxies, processes and containers. Its {@code refusal}
- * returns one sentence if the software does not support a configuration.
+ * <p>A system ({@link SystemUnderTest}) describes a broker software: its class path, its ports, and
+ * the property files for each topology. It is independent of proxies, processes and containers. Its
+ * {@code refusal} returns one sentence if the software does not support a configuration.
  */
 public interface SystemProvider {
 
