@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Measures what SEND_OK means in each configuration, and writes the tables of docs/choosing.md.
 
+The histograms behind the table of exposures go to benchmarks/exposure.tsv.
+
 Needs FUSE, a quiet machine, about an hour, and `pip install hdrhistogram`. The same command
 continues after an interruption; use a new --store for another commit.
 """
@@ -51,6 +53,8 @@ TUNINGS = [
 TUNING_MILLIS = {"low": 45_000, "high": 8_000}
 REQUESTS = ["send", "transaction-commit", "send-back", "offset-commit", "create-topic"]
 BUCKET_NANOS = [0, 10e6, 100e6, 1e9, 5e9]
+HISTOGRAM_COLUMNS = ["name", "release", "sends a second", "0", "up to 10 ms", "up to 100 ms", "up to 1 s", "up to 5 s",
+                     "longer", "never", "longest, one disk", "longest, majority"]
 WORDS = {
     "own-disk": ("own disk", "本机磁盘"),
     "replica-memory": ("replica's memory", "副本内存"),
@@ -127,12 +131,12 @@ def acknowledgements(store, words):
         yield [*row, *(waits(table, request) for request in REQUESTS)]
 
 
-def exposure(store, words):
+def histograms(store, words):
     for row in ((name, NEW) for name in CONFIGURATIONS):
         for kind, rate in RATES.items():
             results = read(store, kind, *row)
             if not results or not results["exposure"]["times"]:
-                yield [*row, rate, words["unmeasured"]]
+                yield [*row, rate, *[""] * (len(BUCKET_NANOS) + 2), *[words["unmeasured"]] * 2]
                 continue
             first, quorum = (results["exposure"]["times"][index] for index in (0, -1))
             counts = [0] * (len(BUCKET_NANOS) + 1)
@@ -142,6 +146,13 @@ def exposure(store, words):
             longest = [f"{HdrHistogram.decode(times['encoded']).get_max_value() / 1e9:.3f} s"
                        for times in (first, quorum)]
             yield [*row, rate, *(f"{count:,}" if count else "" for count in [*counts, first["never"]]), *longest]
+
+
+def exposure(store, words):
+    rows = list(histograms(store, words))
+    longest = HISTOGRAM_COLUMNS.index("longest, one disk")
+    for name in CONFIGURATIONS:
+        yield [name, *(row[longest] for row in rows if row[0] == name)]
 
 
 def tuning(store, words):
@@ -169,6 +180,9 @@ def costs(store, words):
 
 def write(store):
     """Replaces the rows of the table that follows each comment such as <!-- costs -->."""
+    if any(store.glob("low-*/finished")):
+        rows = [HISTOGRAM_COLUMNS, *histograms(store, {key: both[0] for key, both in WORDS.items()})]
+        (ROOT / "benchmarks/exposure.tsv").write_text("".join("\t".join(map(str, row)) + "\n" for row in rows))
     pages = [ROOT / "docs/choosing.md", ROOT / "docs/choosing.zh.md"]
     for language, page in enumerate(pages):
         words = {key: both[language] for key, both in WORDS.items()}
