@@ -53,6 +53,10 @@ final class FinalReader {
   private static final Logger log = LoggerFactory.getLogger(FinalReader.class);
   private static final long REQUEST_MILLIS = 3_000;
   private static final long LOOK_MILLIS = 250;
+
+  /** A look takes three requests for each queue and node, so ends that rest are seen less often. */
+  private static final long RESTING_LOOK_MILLIS = 1_000;
+
   private static final int PAIRS_PER_OPERATION = 512;
   private static final long STUCK_NANOS = 15_000_000_000L;
   private static final String INTERRUPTED = "The final read was interrupted.";
@@ -164,7 +168,8 @@ final class FinalReader {
       }
       copied =
           still && haveCopiedLogs(nodes); // The next look shows whether that has moved a queue.
-      Thread.sleep(LOOK_MILLIS);
+      boolean resting = watch.stillFor(TimeUnit.MILLISECONDS.toNanos(RESTING_LOOK_MILLIS));
+      Thread.sleep(resting ? RESTING_LOOK_MILLIS : LOOK_MILLIS);
     }
   }
 
