@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.Main;
 import org.ordeal.explore.BaselineComparison;
 import org.ordeal.explore.results.ExplorationResults;
@@ -70,9 +72,10 @@ class ExploreChaosIT {
         .containsEntry(AnomalyKind.NOT_DURABLE, new Turns(nCopies(5, true), nCopies(7, false)));
   }
 
-  /** The fast way uses Apache's classes by reflection; if it breaks, a search only gets slow. */
-  @Test
-  void shouldRecoverApachesStoreInTheHelper() throws Exception {
+  /** The fast way uses Apache's classes by reflection; if it breaks, no gate can open. */
+  @ParameterizedTest
+  @ValueSource(strings = {"rocketmq", "rocketmq:5.3.3"})
+  void shouldRecoverApachesStoreInTheHelper(String system) throws Exception {
     assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
 
     // The verdict depends on how far the search gets.
@@ -80,7 +83,7 @@ class ExploreChaosIT {
     PrintWriter out = new PrintWriter(output, true);
     var _ =
         Main.execute(
-            out, out, "explore", "--store=" + store, "--time=1s", "--seed=1", "--system=rocketmq");
+            out, out, "explore", "--store=" + store, "--time=1s", "--seed=1", "--system=" + system);
 
     ExplorationResults results = ExplorationResults.read(store.resolve("latest").toRealPath());
     assertThat(results.effort().classes())

@@ -248,7 +248,7 @@ final class ApacheStore implements OpenStore, MessageAccess.StoreAccess {
       }
       return result;
     } catch (IllegalStateException e) {
-      throw new Refusal(String.valueOf(e.getCause()));
+      throw new Refusal(Reflection.describe(e));
     }
   }
 

@@ -1,7 +1,6 @@
 package org.ordeal.explore.recovery;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.common.base.Throwables;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -152,9 +151,7 @@ public final class HelperMain {
       Thread.currentThread().setContextClassLoader(HelperMain.class.getClassLoader());
       return check.of(access, question.crash, TIMEOUT, false);
     } catch (Exception | Error e) {
-      Throwable cause = Throwables.getRootCause(e);
-      StackTraceElement[] trace = cause.getStackTrace();
-      return ImageResult.failure(kind, cause + (trace.length == 0 ? "" : " at " + trace[0]));
+      return ImageResult.failure(kind, Reflection.describe(e));
     }
   }
 }

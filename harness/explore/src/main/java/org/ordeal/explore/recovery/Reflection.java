@@ -1,5 +1,6 @@
 package org.ordeal.explore.recovery;
 
+import com.google.common.base.Throwables;
 import java.beans.Expression;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +28,30 @@ record Reflection(ClassLoader loader, String prefix) {
     return call(type(name), "new", arguments);
   }
 
-  /** Calls a public method, or a static one of a class; returns an empty text for null or void. */
+  /**
+   * Calls a public method, or a static one of a class; returns an empty text for null or void.
+   *
+   * <p>The callee's loader is the context loader meanwhile. A library may look for its services at
+   * any call, and would find those of the harness.
+   */
   static Object call(Object target, String method, @Nullable Object... arguments) {
+    Thread thread = Thread.currentThread();
+    ClassLoader ofCaller = thread.getContextClassLoader();
+    Class<?> callee = target instanceof Class<?> type ? type : target.getClass();
+    thread.setContextClassLoader(Objects.requireNonNullElse(callee.getClassLoader(), ofCaller));
     try {
       return Objects.requireNonNullElse(new Expression(target, method, arguments).getValue(), "");
     } catch (Exception e) {
       throw new IllegalStateException(method, e);
+    } finally {
+      thread.setContextClassLoader(ofCaller);
     }
+  }
+
+  /** Returns the root cause of a failed call, and the place where it was thrown. */
+  static String describe(Throwable failure) {
+    Throwable cause = Throwables.getRootCause(failure);
+    StackTraceElement[] trace = cause.getStackTrace();
+    return cause + (trace.length == 0 ? "" : " at " + trace[0]);
   }
 }
