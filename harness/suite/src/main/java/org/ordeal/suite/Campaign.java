@@ -69,6 +69,10 @@ public final class Campaign<R> {
     boolean isSimulated() {
       return job.footprint() == Footprint.PROCESSOR;
     }
+
+    boolean isCluster() {
+      return job.footprint() == Footprint.CLUSTER;
+    }
   }
 
   /** Creates a campaign that runs each job once, on a cluster of its own. */
@@ -150,13 +154,16 @@ public final class Campaign<R> {
   }
 
   /**
-   * Returns the job to start now. Real jobs keep their order, and so do simulated runs. Where both
-   * can go on side by side, the real jobs go first, since they take much longer.
+   * Returns the job to start now. Where clusters and simulated runs can go on side by side, the
+   * clusters go first, since they take much longer. A job for the whole machine overtakes no
+   * simulated run: that would gain no time, and delay an answer.
    */
   private Optional<JobState> next(List<JobState> open, List<Footprint> running) {
     Optional<JobState> next = open.stream().findFirst();
     if (testbed.capacity().simulatedBeside(1) > 0) {
-      Optional<JobState> real = open.stream().filter(state -> !state.isSimulated()).findFirst();
+      Optional<JobState> real =
+          next.filter(first -> !first.isSimulated())
+              .or(() -> open.stream().filter(JobState::isCluster).findFirst());
       Optional<JobState> simulated = open.stream().filter(JobState::isSimulated).findFirst();
       // Only if no cluster runs are processors kept free until the next real job fits.
       next =

@@ -153,6 +153,19 @@ class CampaignTest {
     assertThat(campaign(PASS).run(jobs)).containsExactlyInAnyOrder(PASS, PASS, PASS, FAIL);
   }
 
+  @ParameterizedTest
+  @CsvSource({"PROCESSOR, MACHINE", "MACHINE, PROCESSOR", "MACHINE, CLUSTER"})
+  @Timeout(60)
+  void shouldKeepTheOrderOfJobsThatCannotRunSideBySide(Footprint first, Footprint second)
+      throws Exception {
+    List<Job<Verdict>> jobs =
+        List.of(
+            new Job<>(0, "", "", first, (Job.Interruptible<Verdict>) () -> FAIL),
+            new Job<>(1, "", "", second, (Job.Interruptible<Verdict>) () -> PASS));
+
+    assertThat(campaign(PASS).run(jobs)).containsExactly(FAIL, PASS);
+  }
+
   @Test
   void shouldRunEachJobOnceWhateverItsVerdict() throws Exception {
     assertThat(campaign(UNKNOWN, PASS).run(seeds(2))).containsExactly(UNKNOWN, PASS);
