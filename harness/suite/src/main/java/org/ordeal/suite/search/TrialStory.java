@@ -1,9 +1,11 @@
 package org.ordeal.suite.search;
 
+import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.ordeal.cluster.Systems;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.model.configuration.Secrets;
@@ -12,6 +14,7 @@ import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ScriptStep;
+import org.ordeal.suite.draw.TrialSpace;
 
 /** Tells a trial in a few sentences: the cluster, its settings, the load, and each round. */
 public final class TrialStory {
@@ -31,13 +34,7 @@ public final class TrialStory {
       lines.add(
           "Begin each commit log with the file of the position %d.".formatted(cluster.logStart()));
     }
-    if (!cluster.properties().isEmpty()) {
-      lines.add(
-          new TreeMap<>(Secrets.hidden(cluster.properties()))
-              .entrySet().stream()
-                  .map(Object::toString)
-                  .collect(Collectors.joining(", ", "Set ", ".")));
-    }
+    lines.addAll(settings(run));
     LoadShape shape = run.load().shape();
     lines.add(
         "Send %d messages a second%s%s."
@@ -60,6 +57,21 @@ public final class TrialStory {
       round.stream().skip(1).forEach(next -> sentence.append(moment(next)).append(step(next)));
       lines.add(sentence + ".");
       opening = "After the recovery, inject ";
+    }
+    return lines;
+  }
+
+  /** The settings of a small store are many, and always come together. */
+  private static List<String> settings(RunSpec run) {
+    List<String> lines = new ArrayList<>();
+    Map<String, String> others = new TreeMap<>(Secrets.hidden(run.cluster().properties()));
+    Map<String, String> small = TrialSpace.smallestStore(Systems.traits(run.system()));
+    if (!small.isEmpty() && others.keySet().containsAll(small.keySet())) {
+      lines.add("Give the store small files.");
+      others.entrySet().removeAll(small.entrySet());
+    }
+    if (!others.isEmpty()) {
+      lines.add("Set %s.".formatted(Joiner.on(", ").withKeyValueSeparator('=').join(others)));
     }
     return lines;
   }

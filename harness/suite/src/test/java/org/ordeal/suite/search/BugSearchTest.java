@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.cluster.Systems;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Harm;
@@ -44,6 +45,7 @@ import org.ordeal.model.run.ScriptStep;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.trial.BuildName;
@@ -257,6 +259,16 @@ class BugSearchTest {
 
     assertThat(new TrialShrinker(large, Set.of("useABSLock"), test, () -> true).shrink()).isTrue();
     assertThat(failing.getLast().cluster().properties()).isEqualTo(needed);
+  }
+
+  @Test
+  void shouldTellTheSettingsOfASmallStoreInOneSentence() {
+    RunSpec run = trial(0).withSystem("rocketmq:5.5.1");
+    Map<String, String> all = new TreeMap<>(TrialSpace.smallestStore(Systems.traits(run.system())));
+    all.put("mappedFileSizeCommitLog", "65536");
+
+    assertThat(TrialStory.of(run.withCluster(run.cluster().withProperties(all))))
+        .containsSequence("Give the store small files.", "Set mappedFileSizeCommitLog=65536.");
   }
 
   @Test
