@@ -9,6 +9,7 @@ import java.util.stream.Stream;
  * A failure that the user has examined, and that does not close the gate.
  *
  * @param rule the name of the only guarantee for which it holds; empty for all
+ * @param fault empty for all, which no policy can say
  * @param detail the {@link #detailOf} the symptoms for which it holds; {@link #ANY_DETAIL} for all
  * @param until the last day on which it holds
  */
@@ -36,7 +37,7 @@ public record Acceptance(
   /** Returns whether it is about a symptom of a rule, whatever its detail and the day. */
   public boolean isAbout(String ofRule, Symptom symptom) {
     return (rule.isEmpty() || rule.equals(ofRule))
-        && fault.equals(symptom.fault())
+        && (fault.isEmpty() || fault.equals(symptom.fault()))
         && anomaly.equals(symptom.anomaly());
   }
 }

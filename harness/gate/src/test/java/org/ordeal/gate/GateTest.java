@@ -309,6 +309,7 @@ class GateTest {
     "'', kill, lost, 2027-01-04, BROKEN",
     "'', pause, lost, 2027-01-05, BROKEN",
     "'', kill, skipped, 2027-01-05, BROKEN",
+    "'', '', lost, 2027-01-05, ACCEPTED",
     "other, kill, lost, 2027-01-05, BROKEN"
   })
   void shouldAcceptOneAnomalyOfOneFaultUntilADay(

@@ -29,7 +29,6 @@ import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GatePlan;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.Harm;
-import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest;
 import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
@@ -37,7 +36,6 @@ import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
-import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
@@ -268,16 +266,8 @@ final class BuildGate {
     Tolerances tolerances = request.policy().tolerances();
     List<Acceptance> accepted = new ArrayList<>(tolerances.accepted());
     if (tolerances.notes().contains(NoteKind.NODE_ENDED)) {
-      for (String fault : List.of(Symptom.NO_FAULT, RunScenario.ANY_FAULT, HoldTrial.NAME)) {
-        accepted.add(
-            new Acceptance(
-                "",
-                fault,
-                NoteKind.NODE_ENDED.label(),
-                "",
-                "it is among the policy's notes",
-                LocalDate.MAX));
-      }
+      String reason = "it is among the policy's notes";
+      accepted.add(new Acceptance("", "", NoteKind.NODE_ENDED.label(), "", reason, LocalDate.MAX));
     }
     return plan.forGate(accepted, environment.today(), source);
   }

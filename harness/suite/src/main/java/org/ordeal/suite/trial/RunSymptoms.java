@@ -239,7 +239,7 @@ final class RunSymptoms {
     for (Note note : run.results().notes()) {
       if (note.kind() == NoteKind.NODE_ENDED) {
         add(
-            new Symptom(faultless, note.kind().label(), "", LossPlace.NONE, Harm.GAP),
+            new Symptom(unexplained, note.kind().label(), "", LossPlace.NONE, Harm.GAP),
             1,
             note.message());
       }

@@ -14,7 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.gate.Occurrence;
+import org.ordeal.gate.Symptom;
+import org.ordeal.gate.TryResult;
+import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.suite.trial.JudgedRun;
+import org.ordeal.suite.trial.JudgedRuns;
+import org.ordeal.suite.trial.RequiredFault;
+import org.ordeal.suite.trial.RunScenario;
 
 /** The gate with the real judge. */
 class StoredRunsTest {
@@ -51,6 +59,24 @@ class StoredRunsTest {
       throws IOException {
     assertThat(GateSetup.rule("faults: " + fault).refusals(CASES.resolve(run)))
         .anyMatch(one -> one.contains(why));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill, kill", "kill partition, none"})
+  void shouldListAServerThatEndedUnderTheOnlyFaultOfItsTry(String faults, String row) {
+    List<RequiredFault> asked =
+        Stream.of(faults.split(" ")).map(word -> RequiredFault.parse(word, true)).toList();
+    var id = new TryId("", "", 0, 1, "", CASES.resolve("harmless-faults").toString());
+
+    TryResult result =
+        RunScenario.inRounds(RunSpec.of("durability"), asked, 1, "")
+            .read(id, new JudgedRuns(JudgedRun::of));
+
+    assertThat(result.occurrences())
+        .map(Occurrence::symptom)
+        .filteredOn(symptom -> symptom.anomaly().equals("node-ended"))
+        .map(Symptom::fault)
+        .containsExactly(row);
   }
 
   @Test
