@@ -3,6 +3,7 @@ package org.ordeal.suite.draw;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
@@ -12,6 +13,8 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The calls among the methods of a build, and the settings that they read. Immutable. */
 final class CallGraph {
@@ -23,6 +26,12 @@ final class CallGraph {
 
   /** Instructions after the test of a switch that count as behind it: about two statements. */
   private static final int GUARDED_INSTRUCTIONS = 24;
+
+  /** Code that more methods of one level call serves many subsystems. */
+  private static final int MAX_CALLERS = 12;
+
+  /** From a queue's files to the processor of a request. */
+  private static final int CALLER_LEVELS = 4;
 
   /** A method without its parameters: overloads count as one. */
   record MethodName(String owner, String name) {
@@ -38,9 +47,15 @@ final class CallGraph {
   /** By class: the getters whose results other classes test just before they call it. */
   private final SetMultimap<String, MethodName> guards = HashMultimap.create();
 
+  /** By class: its superclass and its interfaces. */
+  private final SetMultimap<String, String> supertypes = HashMultimap.create();
+
   CallGraph(BuildClasses build) {
     for (String owner : build.names()) {
-      build.find(owner).orElseThrow().methods().forEach(method -> index(owner, method));
+      ClassModel type = build.find(owner).orElseThrow();
+      type.methods().forEach(method -> index(owner, method));
+      Stream.concat(type.superclass().stream(), type.interfaces().stream())
+          .forEach(above -> supertypes.put(owner, above.asInternalName()));
     }
   }
 
@@ -88,7 +103,36 @@ final class CallGraph {
       Set<String> own = reads(neighbour, new HashSet<>());
       near.addAll(own.size() <= MAX_NEAR_READS ? own : Set.of());
     }
-    return new ChangedMethod(method.owner, method.name, read, Sets.difference(near, read));
+    return new ChangedMethod(
+        method.owner, method.name, read, Sets.difference(near, read), routesTo(method));
+  }
+
+  /** Returns the direct and indirect callers of a method, up to a level that has too many. */
+  private List<String> routesTo(MethodName method) {
+    Set<MethodName> found = new HashSet<>();
+    Set<MethodName> level = Set.of(method);
+    for (int i = 0; i < CALLER_LEVELS; i++) {
+      level =
+          level.stream()
+              .flatMap(this::possibleCallers)
+              .filter(one -> !found.contains(one) && !one.equals(method))
+              .collect(Collectors.toSet());
+      if (level.size() > MAX_CALLERS) {
+        break;
+      }
+      found.addAll(level);
+    }
+    return found.stream().map(one -> one.owner + "." + one.name).sorted().toList();
+  }
+
+  /** A call names the type of its variable, which may be an interface of the method's class. */
+  private Stream<MethodName> possibleCallers(MethodName method) {
+    Stream<MethodName> inherited =
+        method.name.startsWith("<")
+            ? Stream.empty()
+            : supertypes.get(method.owner).stream()
+                .flatMap(above -> possibleCallers(new MethodName(above, method.name)));
+    return Stream.concat(callers.get(method).stream(), inherited);
   }
 
   /** Follows the getters, since {@code isEnableRocksDBStore} reads {@code storeType}. */

@@ -1,5 +1,6 @@
 package org.ordeal.suite.draw;
 
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -8,12 +9,15 @@ import java.util.Set;
  * @param owner the internal name of its class, such as {@code org/apache/rocketmq/store/CommitLog}
  * @param read the settings that it reads, and the switches behind which its class is used
  * @param near the settings that only its direct callers and callees read
+ * @param callers as {@code package/Class.method}: the few methods through which it is reached
  */
-public record ChangedMethod(String owner, String name, Set<String> read, Set<String> near) {
+public record ChangedMethod(
+    String owner, String name, Set<String> read, Set<String> near, List<String> callers) {
 
   public ChangedMethod {
     read = Set.copyOf(read);
     near = Set.copyOf(near);
+    callers = List.copyOf(callers);
   }
 
   /** Returns its name as a fault of a thread takes it, such as {@code CommitLog.recover}. */

@@ -95,12 +95,11 @@ final class FaultDraw {
    */
   FaultScript script() {
     List<List<ScriptStep>> rounds = new ArrayList<>();
-    List<String> aimed = aimedFaults();
-    // Each error hits one of many places in a method, and a round costs less than a new cluster.
-    boolean inMethod = aimed.equals(IN_METHOD);
-    for (int left = inMethod ? 4 : random.pick(List.of(1, 1, 1, 2, 2, 4)); left > 0; left--) {
-      List<ScriptStep> round =
-          extended(List.of(), rounds.isEmpty() || inMethod ? aimed : List.of());
+    List<List<String>> aimed = aimedRounds();
+    boolean inMethod = aimed.contains(IN_METHOD);
+    int count = Math.max(aimed.size(), random.pick(List.of(1, 1, 1, 2, 2, 4)));
+    for (int i = 0; i < count; i++) {
+      List<ScriptStep> round = extended(List.of(), i < aimed.size() ? aimed.get(i) : List.of());
       for (int more = random.pick(List.of(0, 0, 0, 1, 1, 2)); more > 0 && !inMethod; more--) {
         round =
             isOfThread(round.getLast()) && random.nextBoolean()
@@ -135,14 +134,17 @@ final class FaultDraw {
   }
 
   /**
-   * Returns the faults of the focus: in equal shares, those in its method, those of its subsystem,
-   * and none.
+   * Returns the faults of the focus for each of the first rounds: in equal shares, those in its
+   * method, those of its subsystems, and none.
    */
-  private List<String> aimedFaults() {
+  private List<List<String>> aimedRounds() {
     // No thread can be stopped in a class initializer.
-    return focus.method().filter(one -> !one.name().equals("<clinit>")).isEmpty()
-        ? List.of()
-        : random.pick(List.of(IN_METHOD, focus.faults(), List.of()));
+    if (focus.method().filter(one -> !one.name().equals("<clinit>")).isEmpty()) {
+      return List.of();
+    }
+    // Each error hits one of many places in a method, and a round costs less than a new cluster.
+    return random.pick(
+        List.of(Collections.nCopies(4, IN_METHOD), random.shuffled(focus.faults()), List.of()));
   }
 
   /** Adds a step to a round, if possible one of some preferred faults. */
@@ -190,7 +192,10 @@ final class FaultDraw {
     if (wanted.isEmpty()) {
       return List.of();
     }
-    FaultTarget target = random.pick(wanted);
+    // Most code of a broker runs only on the master.
+    boolean inMaster =
+        fault instanceof ThreadFault && wanted.contains(FaultTarget.LEADER) && random.nextBoolean();
+    FaultTarget target = inMaster ? FaultTarget.LEADER : random.pick(wanted);
     FaultRequest request = new FaultRequest(fault.name(), target, attributes(fault));
     boolean overlaps = !before.isEmpty() && mayOverlap(before.getLast(), request);
     boolean deposes =

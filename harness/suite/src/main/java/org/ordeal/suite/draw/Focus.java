@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ordeal.history.format.TextFiles;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.runner.plan.SeededRandom;
 
 /**
  * The changed method at which one trial aims. A bug needs its switch, its feature and its fault in
@@ -16,9 +18,10 @@ import org.ordeal.model.configuration.Topology;
  *
  * @param method empty if the trial aims at nothing
  * @param words those of its subsystems in {@code subsystems.txt}
+ * @param callerWords the same for one of its callers
  */
-record Focus(Optional<ChangedMethod> method, List<String> words) {
-  static final Focus NONE = new Focus(Optional.empty(), List.of());
+record Focus(Optional<ChangedMethod> method, List<String> words, List<String> callerWords) {
+  static final Focus NONE = new Focus(Optional.empty(), List.of(), List.of());
 
   static final List<Subsystem> SUBSYSTEMS =
       TextFiles.resource(Focus.class, "subsystems.txt")
@@ -34,14 +37,28 @@ record Focus(Optional<ChangedMethod> method, List<String> words) {
 
   record Subsystem(Pattern code, List<String> words) {}
 
-  static Focus on(ChangedMethod method) {
-    String name = method.owner() + "." + method.name();
+  /**
+   * Aims at a method. Its own name may not tell what makes it run, so two trials of three also take
+   * the subsystem of one of its callers.
+   */
+  static Focus on(ChangedMethod method, SeededRandom random) {
+    List<List<String>> routes =
+        method.callers().stream()
+            .map(Focus::wordsOf)
+            .filter(words -> !words.isEmpty())
+            .distinct()
+            .toList();
     return new Focus(
         Optional.of(method),
-        SUBSYSTEMS.stream()
-            .filter(subsystem -> subsystem.code.matcher(name).find())
-            .flatMap(subsystem -> subsystem.words.stream())
-            .toList());
+        wordsOf(method.owner() + "." + method.name()),
+        routes.isEmpty() || random.nextInt(3) == 0 ? List.of() : random.pick(routes));
+  }
+
+  private static List<String> wordsOf(String method) {
+    return SUBSYSTEMS.stream()
+        .filter(subsystem -> subsystem.code.matcher(method).find())
+        .flatMap(subsystem -> subsystem.words.stream())
+        .toList();
   }
 
   Set<String> read() {
@@ -53,14 +70,33 @@ record Focus(Optional<ChangedMethod> method, List<String> words) {
   }
 
   List<Feature> features() {
-    return words.stream().flatMap(word -> Labeled.find(Feature.values(), word).stream()).toList();
+    return ownOrCallers(Feature.values());
   }
 
   List<Topology> topologies() {
-    return words.stream().flatMap(word -> Labeled.find(Topology.values(), word).stream()).toList();
+    return ownOrCallers(Topology.values());
   }
 
-  List<String> faults() {
+  /** A trial has only one topology, and few features: the method's own come first. */
+  private <T extends Labeled> List<T> ownOrCallers(T[] values) {
+    List<T> own = among(words, values);
+    return own.isEmpty() ? among(callerWords, values) : own;
+  }
+
+  private static <T extends Labeled> List<T> among(List<String> words, T[] values) {
+    return words.stream().flatMap(word -> Labeled.find(values, word).stream()).toList();
+  }
+
+  /** Returns the faults of the method's subsystem, and those of its caller's, if it has any. */
+  List<List<String>> faults() {
+    return Stream.of(words, callerWords)
+        .map(Focus::faultsAmong)
+        .filter(faults -> !faults.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  static List<String> faultsAmong(List<String> words) {
     return words.stream()
         .filter(word -> Labeled.find(Feature.values(), word).isEmpty())
         .filter(word -> Labeled.find(Topology.values(), word).isEmpty())

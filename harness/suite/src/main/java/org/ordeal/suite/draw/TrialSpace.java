@@ -133,7 +133,7 @@ public final class TrialSpace {
   private Focus focus(SeededRandom random) {
     return changes.methods().isEmpty() || random.nextInt(4) == 0
         ? Focus.NONE
-        : Focus.on(random.pick(changes.methods()));
+        : Focus.on(random.pick(changes.methods()), random);
   }
 
   /** Each part has a stream of its own, so that a new setting of the build changes no fault. */

@@ -35,12 +35,14 @@ final class Builds {
   private static final String LOG =
       """
       package org.apache.rocketmq.store;
-      public class CommitLog {
+      public class CommitLog implements Loadable {
         org.apache.rocketmq.store.config.MessageStoreConfig config;
         int recover() { return config.isNewSwitch() && config.isInRocksDb() ? EXPRESSION : 0; }
-        int load() { return config.isNearSwitch() ? recover() : 0; }
+        public int load() { return config.isNearSwitch() ? recover() : 0; }
         Object flush() { return (Runnable) () -> System.out.println(config.isOnByDefault()); }
       }
+      interface Loadable { int load(); }
+      class Timer { int start(Loadable log) { return log.load(); } }
       class Store {
         Object open(CommitLog log) { return log.config.isGuardSwitch() ? log.flush() : null; }
       }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +46,9 @@ class TrialSpaceTest {
 
   private static CodeChanges changed(String owner, String... read) {
     return new CodeChanges(
-        List.of(new ChangedMethod("org/apache/rocketmq/" + owner, "run", Set.of(read), Set.of())));
+        List.of(
+            new ChangedMethod(
+                "org/apache/rocketmq/" + owner, "run", Set.of(read), Set.of(), List.of())));
   }
 
   private static Stream<String> faults(RunSpec run) {
@@ -87,7 +88,10 @@ class TrialSpaceTest {
                 "org/apache/rocketmq/store/CommitLog",
                 "recover",
                 Set.of("newSwitch", "storeType", "guardSwitch"),
-                Set.of("nearSwitch")))
+                Set.of("nearSwitch"),
+                List.of(
+                    "org/apache/rocketmq/store/CommitLog.load",
+                    "org/apache/rocketmq/store/Timer.start")))
         .noneMatch(one -> one.name().contains("flush"));
     assertThat(CodeChanges.between(baseline, baseline)).isEqualTo(CodeChanges.NONE);
     assertThat(
@@ -149,6 +153,21 @@ class TrialSpaceTest {
         .hasSizeGreaterThan(3);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "store/Log, broker/Processor.sendBatchMessage, batches, 9",
+    "store/Log, broker/schedule/Service.deliver, delay-levels, 9",
+    "broker/transaction/Service, broker/Processor.sendBatchMessage, transactions, 15"
+  })
+  void shouldTakeTheFeatureOfACallerUnlessTheMethodHasItsOwn(
+      String owner, String caller, String feature, int least) {
+    var method = new ChangedMethod(owner, "run", Set.of(), Set.of(), List.of(caller));
+
+    assertThat(draw(space(new CodeChanges(List.of(method))), 24))
+        .filteredOn(run -> String.valueOf(run.load().shape().features()).contains(feature))
+        .hasSizeGreaterThanOrEqualTo(least);
+  }
+
   @Test
   void shouldAimAtATopologyOnlyWithinTheLimitsOfTheUser() {
     CodeChanges changes = changed("store/ha/autoswitch/Client");
@@ -175,7 +194,7 @@ class TrialSpaceTest {
   void shouldNameOnlyFaultsThatExistInTheTableOfSubsystems() {
     List<String> words = Focus.SUBSYSTEMS.stream().flatMap(one -> one.words().stream()).toList();
 
-    assertThat(new Focus(Optional.empty(), words).faults())
+    assertThat(Focus.faultsAmong(words))
         .allMatch(
             name ->
                 Labeled.find(CompoundFault.values(), name).isPresent()
