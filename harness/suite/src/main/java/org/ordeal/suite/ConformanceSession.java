@@ -35,12 +35,14 @@ import org.ordeal.reports.ConformanceReport.Case;
  * @param system its name; may be empty for a running broker
  * @param properties of the broker that is started
  * @param running finds a broker that somebody else has started; null to start the system
+ * @param log takes the steps of that start
  */
 public record ConformanceSession(
     Testbed testbed,
     String system,
     Map<String, String> properties,
-    @Nullable Supplier<Target> running) {
+    @Nullable Supplier<Target> running,
+    Consumer<String> log) {
 
   /** An action on a broker. */
   public interface TargetAction<T> {
@@ -49,7 +51,7 @@ public record ConformanceSession(
 
   /** Returns {@link #build(String, Map)} for a system that is started; otherwise nothing. */
   public String build() {
-    return running == null ? build(Systems.resolve(system, testbed::log).digest(), properties) : "";
+    return running == null ? build(Systems.resolve(system, log).digest(), properties) : "";
   }
 
   /** Returns the digest of a system, followed by a digest of its properties if it has any. */
@@ -157,7 +159,6 @@ public record ConformanceSession(
     if (running != null) {
       return action.with(running.get());
     }
-    Consumer<String> log = testbed::log;
     PrivateDirectory files = ServerDirectory.open(directory, properties);
     try (RunningCluster cluster =
         Targets.launch(

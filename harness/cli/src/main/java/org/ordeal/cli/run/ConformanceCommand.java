@@ -224,7 +224,8 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
         server == null
             ? null
             : () ->
-                Targets.discover(name, address(server), broker == null ? null : address(broker)));
+                Targets.discover(name, address(server), broker == null ? null : address(broker)),
+        testbed::log);
   }
 
   private void print(Case result) {

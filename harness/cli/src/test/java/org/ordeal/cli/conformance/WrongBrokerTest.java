@@ -192,7 +192,8 @@ class WrongBrokerTest {
     Testbed testbed = new Testbed(_ -> {}, interruption);
     var address = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     var session =
-        new ConformanceSession(testbed, "", Map.of(), () -> Targets.discover("", address, null));
+        new ConformanceSession(
+            testbed, "", Map.of(), () -> Targets.discover("", address, null), _ -> {});
 
     ConformanceReport report =
         testbed.interrupting(

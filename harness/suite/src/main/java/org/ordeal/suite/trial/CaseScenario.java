@@ -123,7 +123,12 @@ public record CaseScenario(List<String> cases, @Nullable Map<String, String> pro
   public Path execute(Testbed testbed, TryOrder order) throws IOException, InterruptedException {
     ConformanceSuite suite = ConformanceSuite.ofCases(cases);
     var session =
-        new ConformanceSession(testbed, order.system(), Objects.requireNonNull(properties), null);
+        new ConformanceSession(
+            testbed,
+            order.system(),
+            Objects.requireNonNull(properties),
+            null,
+            order.progress()::log);
     Path directory = RunDirectory.create(order.invocation().store(), "conformance").path();
     ConformanceReport report =
         testbed.interrupting(() -> session.compare(suite, directory, _ -> {}));
