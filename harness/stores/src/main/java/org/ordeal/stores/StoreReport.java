@@ -97,7 +97,8 @@ public record StoreReport(
                   ? "unknown: only a part was read"
                   : "unknown: the newest messages are gone";
         };
-    lines.add("%s: %s (%s).".formatted(store, state, Plurals.counted(messages, "message")));
+    lines.add(
+        "%s: %s. Its log has %s.".formatted(store, state, Plurals.counted(messages, "message")));
     for (DamageKind kind : damages.stream().map(StoreDamage::kind).distinct().toList()) {
       List<StoreDamage> alike = damages.stream().filter(one -> one.kind == kind).toList();
       lines.add("  %s: %s".formatted(kind.label(), kind.meaning));

@@ -310,15 +310,20 @@ final class StoreScan {
   }
 
   /**
-   * Takes back the damage to a log whose files may be on other disks: a broker puts them into the
-   * folders of storePathCommitLog by turns.
+   * Asks for the files of a log that may be on other disks: a broker puts them into the folders of
+   * storePathCommitLog by turns. Takes back their damage if nobody has named a folder.
    */
   void askForOtherFolders() {
-    if (source.log().isEmpty() && log.data.alternates()) {
+    if (!log.data.alternates()) {
+      return;
+    }
+    if (source.log().isEmpty()) {
       found.damages.remove(DamageKind.BROKEN_LOG);
       found.damages.remove(DamageKind.EXPIRED_MESSAGE);
       backlogs.clear();
       found.unread.add("commitlog (absent files)");
+    }
+    if (source.log().isEmpty() || source.properties().isEmpty()) {
       found.notes.add(
           "The log lacks files such as %s. Does storePathCommitLog name other folders? Then give them after the store, or give the broker's property file. If not, the files are lost."
               .formatted(String.join(", ", log.data.absent(start, Math.max(end, dispatched)))));

@@ -68,6 +68,16 @@ class StoreCheckOptionsTest {
   }
 
   @Test
+  void shouldAskForAFolderThatTheUserMayHaveForgotten() throws IOException {
+    String question = "Does storePathCommitLog name other folders?";
+    assertThat(check("store disk2", false)).doesNotContain(question);
+
+    Files.move(directory.resolve("store/commitlog"), directory.resolve("disk1"));
+
+    assertThat(check("store disk2", false)).startsWith("FAIL").contains(question);
+  }
+
+  @Test
   void shouldNotMixACopyWithTheLogOfTheOriginal() throws IOException {
     FileTree.copy(directory.resolve("store"), Files.createDirectory(directory.resolve("copy")));
     assertThat(check("copy broker.conf", false)).startsWith("UNKNOWN");
