@@ -275,7 +275,7 @@ public final class GateCommand extends Subcommand {
             : FirstPolicy.like(tested, cluster, files));
     out()
         .printf(
-            "Wrote %s. Next: ordeal gate --run --system %s --policy %s%n",
+            "Wrote %s. Preview it with --dry-run, or run it: ordeal gate --run --system %s --policy %s%n",
             policy, ShellWords.quoted(tested), ShellWords.quoted(policy.toString()));
     return ExitCode.PASS.number();
   }

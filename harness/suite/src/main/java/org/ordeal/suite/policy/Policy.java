@@ -192,6 +192,11 @@ public record Policy(
 
   /** Returns a fault as the rows of the gate spell it. */
   private static String rowFault(String word) {
+    if (FaultClass.named(word).isPresent()) {
+      throw new UsageException(
+          "An accepted failure has one fault, and %s is a class. Copy the fault from its row."
+              .formatted(word));
+    }
     boolean special =
         List.of(
                     Symptom.NO_FAULT,

@@ -2,10 +2,13 @@ package org.ordeal.suite.release;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.ordeal.gate.Acceptance;
+import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ScriptStep;
@@ -18,7 +21,12 @@ final class GatePreview {
 
   private GatePreview() {}
 
-  static List<String> lines(List<BuildGate> builds, List<MissingTry> missing, Testbed testbed) {
+  static List<String> lines(
+      List<BuildGate> builds,
+      List<MissingTry> missing,
+      List<Acceptance> accepted,
+      LocalDate today,
+      Testbed testbed) {
     List<String> lines = new ArrayList<>();
     for (BuildGate gate : builds) {
       // A preview fetches no release, so it may not know the digests.
@@ -26,7 +34,9 @@ final class GatePreview {
           gate.build.system()
               + (gate.baseline == null
                   ? ", without a baseline: every failure closes the gate"
-                  : ", compared with " + gate.baseline.name().system()));
+                  : ", compared with %s: a loss that it has too leaves the gate open"
+                      .formatted(gate.baseline.name().system())));
+      accepted.forEach(one -> lines.add(describe(one, today)));
       gate.plan
           .rules()
           .forEach(
@@ -49,7 +59,24 @@ final class GatePreview {
                 builds.stream().anyMatch(gate -> gate.baseline != null)
                     ? ", and more for each failure that the baseline's stored results do not explain"
                     : ""));
+    if (builds.stream()
+        .anyMatch(gate -> gate.baseline != null && gate.tries(BuildRole.BASELINE).isEmpty())) {
+      lines.add(
+          "The baseline has no stored results yet, so this first gate can take several times as long.");
+    }
     return lines;
+  }
+
+  private static String describe(Acceptance accepted, LocalDate today) {
+    return "%s until %s: %s%s under %s%s (%s)"
+        .formatted(
+            today.isAfter(accepted.until()) ? "EXPIRED, accepted only" : "accepted",
+            accepted.until(),
+            accepted.anomaly(),
+            accepted.detail().isEmpty() ? "" : " (%s)".formatted(accepted.detail()),
+            accepted.fault(),
+            accepted.rule().isEmpty() ? "" : " in " + accepted.rule(),
+            accepted.reason());
   }
 
   private static List<String> ofRule(
@@ -86,7 +113,7 @@ final class GatePreview {
                   .map(ScriptStep::fault)
                   .toList();
       if (steps.size() > 1) {
-        lines.add("  %s is %s".formatted(fault, String.join(", then ", steps)));
+        lines.add("  the row %s injects %s".formatted(fault, String.join(", then ", steps)));
       }
     }
     rule.caveats().forEach(caveat -> lines.add("  caveat    " + caveat));

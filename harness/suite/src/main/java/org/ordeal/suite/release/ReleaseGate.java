@@ -75,6 +75,11 @@ public final class ReleaseGate {
     this.request = request;
     this.environment = environment;
     checks = new RuleChecks(request.policy(), knossos);
+    if (baselineDirectory().filter(Files::notExists).isPresent()) {
+      throw new UsageException(
+          "The baseline '%s' is neither a folder of results nor a system, such as rocketmq:5.5.1 or dist:DIR."
+              .formatted(request.baseline()));
+    }
     List<Path> directories =
         Stream.concat(request.places().results().stream(), baselineDirectory().stream()).toList();
     for (Path path : directories) {
@@ -322,7 +327,12 @@ public final class ReleaseGate {
 
   /** Returns the clusters, settings, faults and expected minutes of the missing tries. */
   public List<String> preview(Testbed testbed) {
-    return GatePreview.lines(builds, missing(Persistence.KEEP_GOING), testbed);
+    return GatePreview.lines(
+        builds,
+        missing(Persistence.KEEP_GOING),
+        request.policy().tolerances().accepted(),
+        environment.today(),
+        testbed);
   }
 
   /**

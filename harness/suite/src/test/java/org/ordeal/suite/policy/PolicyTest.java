@@ -37,6 +37,7 @@ class PolicyTest {
         "'guarantees:\n  - runs: 1\nnotes: [node-endet]'|:3: There is no note called 'node-endet'. Did you mean node-ended?",
         "'guarantees:\n  - {runs: 1, runs: 2}'|:2: 'runs' is there twice",
         "'accept:\n  - {fault: kil}'|:2: There is no fault called 'kil'",
+        "'accept:\n  - {fault: any-partition}'|:2: An accepted failure has one fault",
         "'accept:\n  - {fault: kill, anomaly: lots}'|:2: There is no anomaly called 'lots'",
         "'accept:\n  - {fault: kill, anomaly: lost, reason: seen}'|:2: An accepted failure needs",
         "'accept:\n  - {fault: kill, anomaly: lost, reason: seen, until: soon}'|:2: A date such as",

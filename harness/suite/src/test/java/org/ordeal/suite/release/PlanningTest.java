@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.GuaranteeKind;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.reports.summary.SummaryRow;
@@ -216,9 +217,46 @@ class PlanningTest {
         .contains(
             "controller, 3 brokers",
             "minInSyncReplicas=1",
-            "kill is partition:leader, then kill:leader",
+            "the row kill injects partition:leader, then kill:leader",
             "Expect about");
     assertThat(store).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"2026-12-18 | accepted until", "2026-12-17 | EXPIRED, accepted only until"})
+  void shouldPreviewWhatThePolicyAccepts(String until, String words) {
+    String policy =
+        """
+        guarantees: [{faults: [kill]}]
+        accept: [{fault: kill, anomaly: lost, reason: ticket 12, until: %s}]
+        """;
+
+    assertThat(GateSetup.of(policy.formatted(until)).gate(store).preview(new Lines().testbed()))
+        .contains("%s %s: lost under kill (ticket 12)".formatted(words, until));
+  }
+
+  @Test
+  void shouldSayThatABaselineLetsItsLossesPassAndCostsTimeAtFirst() {
+    GateSetup setup = GateSetup.rule("faults: [kill]").testing(APACHE);
+    setup.digests = system -> system.equals(APACHE) ? "aa11" : "bb22";
+    assertThat(setup.gate(store).preview(new Lines().testbed()))
+        .noneMatch(line -> line.contains("gate open") || line.contains("no stored results"));
+
+    setup.baseline = "rocketmq:5.5.0";
+
+    assertThat(String.join("\n", setup.gate(store).preview(new Lines().testbed())))
+        .contains("a loss that it has too leaves the gate open", "no stored results yet");
+  }
+
+  @Test
+  void shouldSayWhatABaselineCanBe() {
+    GateSetup setup = GateSetup.rule("faults: [kill]").against(Path.of("rocketmq-5.5.1"));
+
+    assertThatThrownBy(() -> setup.gate(store))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("'rocketmq-5.5.1' is neither a folder of results nor a system");
   }
 
   @ParameterizedTest
