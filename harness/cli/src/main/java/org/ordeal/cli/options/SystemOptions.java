@@ -22,7 +22,8 @@ public final class SystemOptions extends BuildOptions {
   @Option(
       names = "--flush",
       paramLabel = "MODE",
-      description = "sync or async (SYNC_FLUSH, ASYNC_FLUSH). Default: ${DEFAULT-VALUE}.")
+      description =
+          "sync or async (SYNC_FLUSH, ASYNC_FLUSH). Default: that of your files; without files, ${DEFAULT-VALUE}.")
   public Flush flush = Flush.SYNC;
 
   /** True if the command keeps Apache's defaults in servers and clients. */
