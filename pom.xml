@@ -92,7 +92,8 @@
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hppc.version>0.13.0</hppc.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <jacoco.version>0.8.16</jacoco.version>
     <javadiffutils.version>4.18</javadiffutils.version>
     <javassist.version>3.33.0-GA</javassist.version>
@@ -130,17 +131,17 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <!-- For the JUnit extension, which runs on Java 8, and for libraries. Both versions share its annotations. -->
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
+        <version>${jackson2.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- For Kubernetes' client. Ordeal's own files use Jackson 2, which also runs on Java 8. -->
         <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>3.3.1</version>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

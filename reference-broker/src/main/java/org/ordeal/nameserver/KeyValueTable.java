@@ -1,6 +1,5 @@
 package org.ordeal.nameserver;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +10,8 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.store.FileSystemDisk;
+import tools.jackson.databind.exc.JsonNodeException;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Operators' settings by namespace and key, kept in a JSON file as Apache's NameServer keeps them.
@@ -37,7 +38,7 @@ final class KeyValueTable {
       namespaces = Bodies.read(Files.readAllBytes(file)).withObjectProperty("configTable");
     } catch (NoSuchFileException e) {
       namespaces = Bodies.object();
-    } catch (BadRequestException | UnsupportedOperationException e) {
+    } catch (BadRequestException | JsonNodeException e) {
       throw new IOException(
           "The key-value file %s cannot be read: %s Repair or remove it."
               .formatted(file, e.getMessage()),
@@ -46,7 +47,7 @@ final class KeyValueTable {
   }
 
   @Nullable String get(String namespace, String key) {
-    return namespaces.path(namespace).path(key).asText(null);
+    return namespaces.path(namespace).path(key).asString(null);
   }
 
   synchronized void put(String namespace, String key, String value)

@@ -250,12 +250,12 @@ public final class NameServer implements AutoCloseable {
     for (var queues : Bodies.read(exchange.request().body()).path("queueDatas")) {
       routes.registerTopic(
           topic,
-          queues.path("brokerName").asText(),
+          queues.path("brokerName").asString(""),
           new TopicQueues(
-              queues.path("readQueueNums").asInt(),
-              queues.path("writeQueueNums").asInt(),
-              queues.path("perm").asInt(),
-              queues.path("topicSysFlag").asInt()));
+              queues.path("readQueueNums").asInt(0),
+              queues.path("writeQueueNums").asInt(0),
+              queues.path("perm").asInt(0),
+              queues.path("topicSysFlag").asInt(0)));
     }
     return Command.success();
   }

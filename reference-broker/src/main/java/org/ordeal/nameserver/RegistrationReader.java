@@ -1,7 +1,5 @@
 package org.ordeal.nameserver;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -19,6 +17,8 @@ import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.store.Checksums;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads REGISTER_BROKER as brokers of all versions send it.
@@ -101,7 +101,7 @@ final class RegistrationReader {
   }
 
   private static List<String> texts(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).toList();
+    return array.valueStream().map(node -> node.asString("")).toList();
   }
 
   private static Content unpack(byte[] body) throws BadRequestException {

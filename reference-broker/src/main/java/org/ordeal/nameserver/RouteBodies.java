@@ -1,6 +1,5 @@
 package org.ordeal.nameserver;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.RouteTable.BrokerView;
 import org.ordeal.nameserver.RouteTable.Route;
 import org.ordeal.remoting.protocol.Bodies;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Answers of NameServers, as the JSON bodies that clients read. */
 final class RouteBodies {

@@ -124,7 +124,7 @@ class GroupOfThreeIT {
     var addresses = new HashMap<Long, String>();
     for (var each :
         Bodies.read(answer.body()).path("brokerDatas").path(0).path("brokerAddrs").properties()) {
-      addresses.put(Long.parseLong(each.getKey()), each.getValue().asText());
+      addresses.put(Long.parseLong(each.getKey()), each.getValue().asString());
     }
     return addresses;
   }

@@ -239,7 +239,7 @@ class LikeApacheTest {
         broker, RequestCode.VIEW_BROKER_STATS_DATA, "statsName", name, "statsKey", key);
   }
 
-  private static com.fasterxml.jackson.databind.JsonNode body(Command answer) throws Exception {
+  private static tools.jackson.databind.JsonNode body(Command answer) throws Exception {
     assertThat(answer.code()).as(String.valueOf(answer.remark())).isZero();
     return Bodies.read(answer.body());
   }

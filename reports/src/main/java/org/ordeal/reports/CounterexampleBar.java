@@ -2,16 +2,16 @@ package org.ordeal.reports;
 
 import static java.util.stream.Collectors.summarizingLong;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.reports.html.Figures;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * An operation of a linearizability counterexample, as a bar in the lane of its process.
@@ -25,7 +25,7 @@ record CounterexampleBar(
     long process, String label, String standing, String note, Place order, Place time) {
 
   private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+      StableJson.mapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   private static final int MAX_BARS = 80;
 

@@ -1,7 +1,5 @@
 package org.ordeal.reports;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -27,6 +25,8 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.html.Templates;
 import org.ordeal.reports.summary.SummaryWriter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The pages of a store: every run, newest first, and the files of a directory. Stateless. */
 public final class StoreIndex {
@@ -114,7 +114,7 @@ public final class StoreIndex {
 
     /** Returns the text at a JSON pointer. */
     public String text(String pointer) {
-      return results.at(pointer).asText();
+      return results.at(pointer).asString("");
     }
 
     public Verdict verdict() {

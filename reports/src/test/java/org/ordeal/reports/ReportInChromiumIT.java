@@ -2,7 +2,6 @@ package org.ordeal.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
+import tools.jackson.databind.JsonNode;
 
 /** Loads pages in a real browser: what its console says, what its script does, what one sees. */
 @Timeout(400)
@@ -82,26 +82,26 @@ final class ReportInChromiumIT {
         seen.sections = text("#sections");
         """);
     String line = "15.137 n0 console.log WARN skipped the sync";
-    assertThat(seen.path("elsewhere").asText())
+    assertThat(seen.path("elsewhere").asString())
         .contains("45.001 n2 store.log")
         .doesNotContain(line);
-    assertThat(seen.path("zoom").asText()).isEqualTo("10,20,51,true");
-    assertThat(seen.path("anomaly").asText())
+    assertThat(seen.path("zoom").asString()).isEqualTo("10,20,51,true");
+    assertThat(seen.path("anomaly").asString())
         .contains(
             "acknowledged message m-17-8201 at offset 1404",
             line,
             "15.101 n1 store.log",
             "RemotingTimeoutException");
-    assertThat(seen.path("filtered").asText()).contains(line).doesNotContain("store.log");
-    assertThat(seen.path("tracks").asText())
+    assertThat(seen.path("filtered").asString()).contains(line).doesNotContain("store.log");
+    assertThat(seen.path("tracks").asString())
         .contains("load paused", "send per second", "send latency", "n1 4 kB", "processor use")
         .doesNotContain("review", "drain per");
-    assertThat(seen.path("replicas").asText())
+    assertThat(seen.path("replicas").asString())
         .contains(
             "1404 m-17-8201 by n0 at 15.141 s not read m-17-8201 at 26.000 s another nothing (next offset 1400)");
-    assertThat(seen.path("threads").asText())
+    assertThat(seen.path("threads").asString())
         .contains("n0 at 50.000 s", "BLOCKED Flusher in Store.flush");
-    assertThat(seen.path("sections").asText()).contains("Timeline", "Anomalies", "Setting");
+    assertThat(seen.path("sections").asString()).contains("Timeline", "Anomalies", "Setting");
   }
 
   @Test
@@ -143,8 +143,8 @@ final class ReportInChromiumIT {
         await new Promise(later => setTimeout(later, 500));
         seen.address = location.search + location.hash;
         """);
-    assertThat(seen.path("restored").asText()).isEqualTo("10,20,15.141 s,skipped,n0,true");
-    assertThat(seen.path("address").asText())
+    assertThat(seen.path("restored").asString()).isEqualTo("10,20,15.141 s,skipped,n0,true");
+    assertThat(seen.path("address").asString())
         .isEqualTo("?view=4.859-24.859&at=15.141&tab=threads&filter=skipped&node=n0#anomaly-3");
   }
 
@@ -180,7 +180,7 @@ final class ReportInChromiumIT {
     JsonNode seen =
         play(index, "?filter=dledger+-unknown+-pass", 500, "seen.rows = text('.runs tbody');");
 
-    assertThat(seen.path("rows").asText()).startsWith("Fail").containsOnlyOnce("store/run-");
+    assertThat(seen.path("rows").asString()).startsWith("Fail").containsOnlyOnce("store/run-");
   }
 
   /** Prints the times, and asserts the sizes on which they depend. */

@@ -3,8 +3,6 @@ package org.ordeal.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +31,8 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.html.Templates;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.reports.summary.SummaryWriter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 @Timeout(300)
 final class ReportPageTest {

@@ -1,8 +1,5 @@
 package org.ordeal.reports;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -23,6 +20,9 @@ import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.HistoryWriter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Adds what an investigation needs to a {@link SampleRun}: logs, samples, a dump, a final read. */
 final class SampleEvidence {
@@ -37,7 +37,7 @@ final class SampleEvidence {
     JsonNode results = SampleRun.JSON.readTree(run.resolve("results.json").toFile());
     ArrayNode faults = (ArrayNode) results.get("faults");
     for (int second = 70; second < sample.seconds(); second += 30) {
-      ObjectNode fault = faults.get(0).deepCopy();
+      ObjectNode fault = (ObjectNode) faults.get(0).deepCopy();
       faults.add(fault.put("startNanos", second * SECOND).put("endNanos", (second + 7) * SECOND));
     }
     SampleRun.JSON.writeValue(run.resolve("results.json").toFile(), results);

@@ -1,6 +1,5 @@
 package org.ordeal.reports;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +36,7 @@ import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
@@ -48,6 +48,7 @@ import org.ordeal.model.run.RunInfo.Setup;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunDirectory;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Makes up a run directory: a minute of load on three brokers, of which the leader is killed, then
@@ -61,7 +62,7 @@ import org.ordeal.model.store.RunDirectory;
  */
 record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
   private static final long SECOND = 1_000_000_000L;
-  static final ObjectMapper JSON = new ObjectMapper();
+  static final ObjectMapper JSON = StableJson.mapper().build();
 
   static SampleRun of(Verdict verdict) {
     return new SampleRun(verdict, 600, 60, "");

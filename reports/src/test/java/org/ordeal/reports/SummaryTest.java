@@ -2,7 +2,6 @@ package org.ordeal.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.reports.summary.SummaryWriter;
 import org.w3c.dom.Element;
+import tools.jackson.databind.node.ObjectNode;
 
 class SummaryTest {
   @TempDir Path store;

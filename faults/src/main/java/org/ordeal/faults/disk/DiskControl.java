@@ -1,8 +1,5 @@
 package org.ordeal.faults.disk;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.control.ControlSecret;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Commands the disks of one daemon. Thread-safe. Every method throws {@link DiskException} if the
@@ -36,7 +37,7 @@ import org.ordeal.faults.disk.control.ControlSecret;
  */
 public class DiskControl implements AutoCloseable {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private final DiskTransport transport;
 
@@ -115,7 +116,7 @@ public class DiskControl implements AutoCloseable {
   public String snapshot(String disk, String path) throws DiskException {
     return read(call("POST", at(disk) + "/snapshots", Map.of("path", path)), JsonNode.class)
         .path("snapshot")
-        .asText();
+        .asString("");
   }
 
   /** Damages durable files once. */
@@ -188,7 +189,7 @@ public class DiskControl implements AutoCloseable {
   public String call(String method, String path, @Nullable Object body) throws DiskException {
     try {
       return transport.send(method, path, body == null ? "" : JSON.writeValueAsString(body));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new DiskException("A request to the disks could not be written: " + e, e);
     }
   }
@@ -196,7 +197,7 @@ public class DiskControl implements AutoCloseable {
   private <T> T read(String body, Class<T> type) throws DiskException {
     try {
       return JSON.readValue(body, type);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new DiskException("The disk daemon's answer could not be read: " + body, e);
     }
   }

@@ -1,6 +1,5 @@
 package org.ordeal.faults.disk;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,12 +9,15 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.ordeal.faults.disk.control.ControlSecret;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Carries the requests of a {@link DiskControl} to a daemon. Thread-safe. */
 final class HttpDiskTransport implements DiskControl.DiskTransport {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private final URI address;
   private final ControlSecret secret;
@@ -51,12 +53,12 @@ final class HttpDiskTransport implements DiskControl.DiskTransport {
           client.send(request.build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
       if (response.statusCode() >= 300) {
         throw new DiskException(
-            JSON.readTree(response.body()).path("error").asText(response.body()));
+            JSON.readTree(response.body()).path("error").asString(response.body()));
       }
       return response.body();
     } catch (DiskException e) {
       throw e;
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       throw new DiskException(
           "The disk daemon at " + address + " did not answer " + method + " " + path + ": " + e, e);
     } catch (InterruptedException e) {

@@ -1,8 +1,5 @@
 package org.ordeal.faults.toxiproxy;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -30,6 +27,9 @@ import org.ordeal.faults.toxiproxy.link.Direction;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
 import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.faults.toxiproxy.link.ToxicLink;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One proxy: a listener, its connections and its toxics.

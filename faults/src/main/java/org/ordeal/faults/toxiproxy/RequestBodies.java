@@ -1,15 +1,16 @@
 package org.ordeal.faults.toxiproxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.ordeal.faults.toxiproxy.link.Toxic.ToxicSettings;
 import org.ordeal.faults.toxiproxy.link.ToxicType;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Parses the bodies of requests by the rules of the Go server: names of fields match in any case of
@@ -17,7 +18,7 @@ import org.ordeal.faults.toxiproxy.link.ToxicType;
  */
 final class RequestBodies {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private RequestBodies() {}
 
@@ -36,7 +37,7 @@ final class RequestBodies {
         throw ApiException.badRequestBody("it is empty");
       }
       return value;
-    } catch (IOException malformed) {
+    } catch (JacksonException malformed) {
       throw ApiException.badRequestBody("it is not JSON");
     }
   }
@@ -84,13 +85,16 @@ final class RequestBodies {
               .asLong(attributes[i]);
     }
     JsonNode toxicity =
-        field(body, "toxicity", value -> value.isNumber() && Float.isFinite(value.floatValue()));
+        field(
+            body,
+            "toxicity",
+            value -> value.isNumber() && Float.isFinite(value.floatValue(Float.NaN)));
     return new ToxicSettings((float) toxicity.asDouble(current.toxicity()), attributes);
   }
 
   /** Returns a field that is a string. */
   static String text(JsonNode body, String name, String absent) throws ApiException {
-    return field(body, name, JsonNode::isTextual).asText(absent);
+    return field(body, name, JsonNode::isString).asString(absent);
   }
 
   /** Returns a field, or the missing node where it is absent or null. */

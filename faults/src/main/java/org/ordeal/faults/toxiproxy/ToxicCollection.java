@@ -1,6 +1,5 @@
 package org.ordeal.faults.toxiproxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import org.ordeal.faults.toxiproxy.link.Direction;
 import org.ordeal.faults.toxiproxy.link.Toxic;
 import org.ordeal.faults.toxiproxy.link.Toxic.ToxicSettings;
 import org.ordeal.faults.toxiproxy.link.ToxicType;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The toxics of one proxy, in the order in which they were added, for each direction.

@@ -1,9 +1,5 @@
 package org.ordeal.faults.toxiproxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.Files;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -14,6 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.ordeal.faults.toxiproxy.RequestBodies.ProxyInput;
 import org.ordeal.faults.toxiproxy.link.Toxic;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The routes of Toxiproxy's HTTP API, and what they answer.

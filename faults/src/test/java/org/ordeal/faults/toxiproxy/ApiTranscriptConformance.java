@@ -2,9 +2,6 @@ package org.ordeal.faults.toxiproxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,6 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Replays a transcript of the Go server: every status, type and field must be the same, but for the
@@ -88,8 +88,10 @@ abstract class ApiTranscriptConformance {
       return body.stripTrailing();
     }
     JsonNode fields =
-        new ObjectMapper().readTree(body.replaceAll("(\"toxicity\":\\d+)\\.0\\b", "$1"));
-    if (fields instanceof ObjectNode object && object.path("error").isTextual()) {
+        JsonMapper.builderWithJackson2Defaults()
+            .build()
+            .readTree(body.replaceAll("(\"toxicity\":\\d+)\\.0\\b", "$1"));
+    if (fields instanceof ObjectNode object && object.path("error").isString()) {
       object.put("error", "any text");
     }
     return fields;

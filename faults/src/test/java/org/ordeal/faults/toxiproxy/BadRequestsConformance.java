@@ -2,8 +2,6 @@ package org.ordeal.faults.toxiproxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the status codes and fields for malformed requests, beyond the transcript. */
 @Timeout(120)
@@ -107,7 +107,7 @@ abstract class BadRequestsConformance {
       throws IOException {
     assertThat(answer.statusCode()).as(one.toString()).isEqualTo(status);
     assertThat(json(answer.body()).path("status").asInt()).as(one.toString()).isEqualTo(status);
-    assertThat(json(answer.body()).path("error").asText()).as(one.toString()).isNotBlank();
+    assertThat(json(answer.body()).path("error").asString()).as(one.toString()).isNotBlank();
   }
 
   @Test
@@ -132,7 +132,7 @@ abstract class BadRequestsConformance {
   }
 
   private static JsonNode json(String text) throws IOException {
-    return new ObjectMapper().readTree(text);
+    return JsonMapper.builderWithJackson2Defaults().build().readTree(text);
   }
 
   private static HttpResponse<String> send(HttpClient http, TestServer server, Case one)

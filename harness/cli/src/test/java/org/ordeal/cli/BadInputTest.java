@@ -3,8 +3,6 @@ package org.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,11 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
+import tools.jackson.databind.JsonNode;
 
 /** Tests impossible input: each has its sentence and its exit code. */
 class BadInputTest {
@@ -302,9 +302,9 @@ class BadInputTest {
   @Test
   void shouldListNamesForPrograms() throws IOException {
     assertThat(ordeal("help", "faults", "--json")).isZero();
-    JsonNode faults = new ObjectMapper().readTree(out.toString()).get("faults");
+    JsonNode faults = StableJson.mapper().build().readTree(out.toString()).get("faults");
     assertThat(faults).isNotNull().isNotEmpty();
-    assertThat(faults.findValuesAsText("name")).contains("kill", "partition");
+    assertThat(faults.findValuesAsString("name")).contains("kill", "partition");
     assertThat(faults.get(0).get("targets")).isNotEmpty();
   }
 

@@ -2,7 +2,6 @@ package org.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,7 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.console.TerminalFilter;
+import org.ordeal.history.text.StableJson;
 import picocli.CommandLine;
+import tools.jackson.databind.ObjectMapper;
 
 class ControlCharactersTest {
 
@@ -56,7 +57,7 @@ class ControlCharactersTest {
 
   @Test
   void shouldKeepTheMeaningOfJson() throws IOException {
-    ObjectMapper json = new ObjectMapper();
+    ObjectMapper json = StableJson.mapper().build();
     TerminalFilter.around(written).print(json.writeValueAsString(HOSTILE));
     assertThat(json.readValue(written.toString(), String.class)).isEqualTo(HOSTILE);
   }

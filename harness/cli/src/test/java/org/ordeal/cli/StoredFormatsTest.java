@@ -2,8 +2,6 @@ package org.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +16,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.Results;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
@@ -25,6 +24,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.RunFormat;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.verdict.Judge;
+import tools.jackson.databind.JsonNode;
 
 /** Opens the directories that earlier releases have written. */
 class StoredFormatsTest {
@@ -149,7 +149,7 @@ class StoredFormatsTest {
   /** Returns the values of a JSON text by their paths. */
   private static Map<String, String> values(String json) throws IOException {
     Map<String, String> values = new TreeMap<>();
-    collect("", new ObjectMapper().readTree(json), values);
+    collect("", StableJson.mapper().build().readTree(json), values);
     return values;
   }
 
@@ -161,7 +161,7 @@ class StoredFormatsTest {
     } else if (node.isObject()) {
       node.forEachEntry((name, child) -> collect(path + "/" + name, child, values));
     } else if (!node.isNull()) {
-      values.put(path, node.asText());
+      values.put(path, node.asString());
     }
   }
 

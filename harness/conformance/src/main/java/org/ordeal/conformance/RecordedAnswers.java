@@ -1,7 +1,5 @@
 package org.ordeal.conformance;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,10 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.ordeal.history.format.TextFiles;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The recorded answers of an area, {@code answers/AREA.json}: for each case and version the
@@ -24,7 +26,7 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
   /** The release that the specification describes, and that the reference broker is held to. */
   static final String SPECIFIED = "5.5.1";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
   private static final String BOTH = ", ";
 
   /** Reads the answers of an area from the class path; empty where there are none yet. */
@@ -55,7 +57,7 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
         }
       }
       return new RecordedAnswers(cases);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException("The recorded answers are no JSON: " + e.getMessage(), e);
     }
   }

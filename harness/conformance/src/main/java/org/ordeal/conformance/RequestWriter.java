@@ -2,8 +2,6 @@ package org.ordeal.conformance;
 
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -15,6 +13,9 @@ import java.util.TreeMap;
 import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.cluster.wire.WireRequests;
 import org.ordeal.conformance.RequestTemplates.Template;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Makes the bytes of requests from their templates, the arguments of a step and the names of the
@@ -32,7 +33,7 @@ record RequestWriter(PassNames names) {
   private static final int ONE_WAY = 2;
   private static final char VALUE = 1;
   private static final char END = 2;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   /**
    * A request that is ready to be sent.
@@ -122,7 +123,7 @@ record RequestWriter(PassNames names) {
     }
     try {
       return JSON.writeValueAsBytes(resolved(map));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("This body cannot be written: " + source, e);
     }
   }

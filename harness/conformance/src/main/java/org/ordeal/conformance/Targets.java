@@ -1,6 +1,5 @@
 package org.ordeal.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -35,6 +34,7 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.workloads.control.HostPort;
+import tools.jackson.databind.JsonNode;
 
 /** Finds or starts the broker that is tested. */
 public final class Targets {
@@ -172,7 +172,7 @@ public final class Targets {
           WireConnection.call(
               WireEndpoint.plain(nameServer), RequestCode.GET_BROKER_CLUSTER_INFO, TIMEOUT);
       for (JsonNode found : answer.json().path("brokerAddrTable")) {
-        String announced = found.path("brokerAddrs").path(MASTER).asText();
+        String announced = found.path("brokerAddrs").path(MASTER).asString("");
         if (announced.lastIndexOf(':') > 0) {
           InetSocketAddress told = HostPort.parse(announced);
           if (broker == null && told.isUnresolved()) {
@@ -185,8 +185,8 @@ public final class Targets {
               nameServer,
               broker == null ? told : broker,
               announced,
-              found.path("brokerName").asText(),
-              found.path("cluster").asText(),
+              found.path("brokerName").asString(""),
+              found.path("cluster").asString(""),
               null);
         }
       }

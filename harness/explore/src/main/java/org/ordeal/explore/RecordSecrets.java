@@ -1,6 +1,5 @@
 package org.ordeal.explore;
 
-import com.fasterxml.jackson.databind.MappingIterator;
 import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +11,8 @@ import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.trace.TraceWriter;
 import org.ordeal.faults.disk.trace.TraceWriter.TraceEntry;
 import org.ordeal.model.configuration.Secrets;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.MappingIterator;
 
 /**
  * Keeps secrets out of the record of a disk. Its writes are encoded, so {@link Secrets#erase} does
@@ -44,7 +45,7 @@ final class RecordSecrets {
         }
       }
       return false;
-    } catch (IOException cut) {
+    } catch (JacksonException cut) {
       return true;
     }
   }

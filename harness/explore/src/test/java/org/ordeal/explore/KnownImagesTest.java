@@ -2,7 +2,6 @@ package org.ordeal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.store.Documents;
 import org.ordeal.verdict.findings.ImageEvidence;
 import org.ordeal.verdict.findings.KnownDefects;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The known cases are groups of real explorations of 5.5.1; the new ones are near misses. */
 class KnownImagesTest {

@@ -3,17 +3,18 @@ package org.ordeal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the stored form of a fault's traits and target, and the names of nodes. */
 class FaultRecordTest {
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = StableJson.mapper().build();
 
   private static String stored(String fault, String target) {
     return """

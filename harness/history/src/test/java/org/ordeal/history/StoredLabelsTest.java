@@ -2,14 +2,15 @@ package org.ordeal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.Obligations.ObligationState;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.databind.ObjectMapper;
 
 /** Constants whose spelling in files differs from their name. */
 class StoredLabelsTest {
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = StableJson.mapper().build();
 
   @Test
   void shouldWriteAndReadTheStoredSpelling() throws IOException {

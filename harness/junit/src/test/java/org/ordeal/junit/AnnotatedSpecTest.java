@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The file and the options that this module writes are the run that its annotations describe. */
 class AnnotatedSpecTest {
@@ -34,8 +36,11 @@ class AnnotatedSpecTest {
   @Test
   void shouldDescribeTheRun() throws Exception {
     Faults faults = Samples.class.getMethod("annotated").getAnnotation(Faults.class);
+    String text = AnnotationSpec.spec(faults).toString();
 
-    RunSpec spec = SpecFile.parse("test", AnnotationSpec.spec(faults), SpecFile.defaults());
+    RunSpec spec =
+        SpecFile.parse(
+            "test", Documents.strict("test", text, ObjectNode.class), SpecFile.defaults());
 
     assertThat(spec.describe())
         .startsWith("log on ")

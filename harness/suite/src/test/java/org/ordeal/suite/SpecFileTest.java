@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
@@ -29,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -45,6 +44,7 @@ import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Timetable;
+import tools.jackson.databind.JsonNode;
 
 /** The file of a run agrees with its type and with its published schema. */
 class SpecFileTest {
@@ -156,7 +156,7 @@ class SpecFileTest {
   @Test
   void shouldHaveTheFieldsConstantsAndDefaultsOfTheType() throws IOException {
     compare(
-        new ObjectMapper().readTree(SCHEMA.getSchemaNode().toString()),
+        StableJson.mapper().build().readTree(SCHEMA.getSchemaNode().toString()),
         RunSpec.class,
         Documents.tree(SpecFile.defaults()));
   }
@@ -230,6 +230,7 @@ class SpecFileTest {
           {"faults": {"recoveryMillis": 9000000000000000000}} | at most 168 h
           {"cluster": {"properties": {"secretKey": hunter2}}} | mine.json:1
           {"faults": {"schedule": {"seed": null}}}            | schedule.seed must be a whole number
+          {"load": {"rate": 99999999999}}                     | load.rate is invalid
           """)
   void shouldRefuseAMistakeWithoutPrintingASecret(String text, String message) throws IOException {
     Path file = Files.writeString(directory.resolve("mine.json"), text);

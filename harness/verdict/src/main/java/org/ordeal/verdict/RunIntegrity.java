@@ -3,7 +3,6 @@ package org.ordeal.verdict;
 import static org.ordeal.history.InconclusiveReason.Kind.DAMAGED_EVIDENCE;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.RunFormat;
 import org.ordeal.model.store.Seal;
 import org.ordeal.model.store.SealState;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Decides whether the files of a stored run are those that the run wrote. A seal proves that. A run
@@ -81,7 +81,7 @@ public record RunIntegrity(RunDirectory run, SealState seal) {
       return Optional.empty();
     }
     try {
-      String stored = Documents.read(run.results(), JsonNode.class).path("verdict").asText();
+      String stored = Documents.read(run.results(), JsonNode.class).path("verdict").asString("");
       return Optional.of(
               "Its results.json says that it failed, and its other files no longer show why.")
           .filter(_ -> stored.equals(Verdict.FAIL.label()));

@@ -1,9 +1,8 @@
 package org.ordeal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.ordeal.checks.HistoryChecks;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.model.configuration.Requirement;
@@ -39,6 +39,7 @@ import org.ordeal.verdict.program.WireEvent.TapOpened;
 import org.ordeal.verdict.program.WireEvent.WireCopy;
 import org.ordeal.verdict.program.WireEvent.WireMessage;
 import org.ordeal.verdict.program.WireEvent.WireSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A program beside a stored run, whose settings permit a loss to its power loss. */
 class ProgramRulingsTest {
@@ -93,12 +94,19 @@ class ProgramRulingsTest {
   @Test
   void shouldReadAnOutputLineOfFormat1(@TempDir Path run) throws IOException {
     var line = new WireEvent.LineSeen(2, 1, "c2", "shop", 7, new WireEvent.LineEffect(null, null));
-    ObjectNode stored = (ObjectNode) new ObjectMapper().readTree(Documents.text(line));
+    ObjectNode stored = (ObjectNode) StableJson.mapper().build().readTree(Documents.text(line));
     Path directory = Files.createDirectory(run.resolve(QueueReading.DIRECTORY));
     Files.writeString(directory.resolve(WireEvent.FILE), stored.without("effect").toString());
     Files.createFile(run.resolve("run.json"));
 
     assertThat(WireEvent.read(directory, 1)).containsExactly(line);
+  }
+
+  @Test
+  void shouldRefuseALineThatIsCutOff(@TempDir Path directory) throws IOException {
+    Files.writeString(directory.resolve(WireEvent.FILE), "{\"is\":\"SameNameServer\",\"nan");
+
+    assertThatThrownBy(() -> WireEvent.read(directory, 1)).isInstanceOf(IOException.class);
   }
 
   private static Verdict ofProgram(Results all) {

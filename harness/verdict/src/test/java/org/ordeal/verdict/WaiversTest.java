@@ -3,7 +3,6 @@ package org.ordeal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ordeal.history.Verdict.FAIL;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +41,7 @@ import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.history.messages.MessageSet;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
@@ -375,7 +375,8 @@ class WaiversTest {
             3,
             0,
             "process",
-            new ObjectMapper()
+            StableJson.mapper()
+                .build()
                 .readerForMapOf(String.class)
                 .<Map<String, String>>readValue("{" + properties + "}"),
             Map.of(),

@@ -54,6 +54,6 @@ record LeaderForwarding(BrokerContext node, NameServerQueries nameServers) {
         .ask(
             Command.request(RequestCode.GET_BROKER_CLUSTER_INFO),
             info -> info.path("brokerAddrTable").path(name).path("brokerAddrs").path("0"))
-        .thenApply(address -> address.asText(""));
+        .thenApply(address -> address.asString(""));
   }
 }

@@ -1,8 +1,5 @@
 package org.ordeal.broker.admin;
 
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +24,9 @@ import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.TopicConfig;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /** Moves a group's offsets at an operator's wish: 222 by time, 314 from another group. */
 record ResetHandler(BrokerContext node) {

@@ -1,6 +1,5 @@
 package org.ordeal.broker.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +18,7 @@ import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.TopicConfig;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves the numbers that operators look at: 202, 208, 300, 303, 315, 317, 343. */
 record StatsHandler(BrokerContext node) {

@@ -1,6 +1,5 @@
 package org.ordeal.broker.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +24,7 @@ import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.SubscriptionGroup;
 import org.ordeal.replication.api.TopicConfig;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Creates, deletes and shows topics (17, 18, 21, 215, 305, 351) and groups (200, 201, 207, 352).
@@ -47,16 +47,21 @@ record TopicHandler(
     var topics = new ArrayList<TopicConfig>();
     for (var each : Bodies.read(exchange.request().body()).path("topicConfigList")) {
       var fields = new HashMap<>(defaults());
-      each.properties().forEach(field -> fields.put(field.getKey(), field.getValue().asText()));
-      fields.put("topic", each.path("topicName").asText());
+      each.properties().forEach(field -> fields.put(field.getKey(), fieldText(field.getValue())));
+      fields.put("topic", fieldText(each.path("topicName")));
       fields.put(
           "attributes",
           each.path("attributes").properties().stream()
-              .map(attribute -> attribute.getKey() + "=" + attribute.getValue().asText())
+              .map(attribute -> attribute.getKey() + "=" + fieldText(attribute.getValue()))
               .collect(Collectors.joining(",")));
       topics.add(topic(new Fields(fields)));
     }
     putAll(exchange, topics);
+  }
+
+  /** Keeps a null apart from an empty text, for which a number would get its default. */
+  private static String fieldText(JsonNode value) {
+    return value.isNull() ? "null" : value.asString("");
   }
 
   /** Returns what a topic of a list has unless it says otherwise. */
@@ -237,7 +242,7 @@ record TopicHandler(
   }
 
   private static SubscriptionGroup group(JsonNode body) throws BadRequestException {
-    var name = body.path("groupName").asText("");
+    var name = body.path("groupName").asString("");
     if (!SubscriptionGroups.isValid(name)) {
       throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, SubscriptionGroups.NAME_RULE);
     }

@@ -1,7 +1,5 @@
 package org.ordeal.broker.consume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -18,6 +16,8 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Serves what pop consumers do with a message: acknowledge it (200051, several: 200151), or have it
@@ -145,15 +145,15 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
     }
     exchange.reserve(2 * count * ACK_BYTES);
     for (var each : acks) {
-      var group = field(each, "c", "consumerGroup").asText();
-      var topic = field(each, "t", "topic").asText();
-      if (!field(each, "r", "retry").asText("0").equals("0")) {
+      var group = field(each, "c", "consumerGroup").asString("");
+      var topic = field(each, "t", "topic").asString("");
+      if (!field(each, "r", "retry").asString("0").equals("0")) {
         topic = PopReceipt.retryTopic(group, topic);
       }
-      int queueId = field(each, "q", "queueId").asInt();
-      long start = field(each, "so", "startOffset").asLong();
-      long time = field(each, "pt", "popTime").asLong();
-      boolean ordered = field(each, "rq", "reviveQueueId").asInt() == OrderedBatch.REVIVE_QUEUE;
+      int queueId = field(each, "q", "queueId").asInt(0);
+      long start = field(each, "so", "startOffset").asLong(0);
+      long time = field(each, "pt", "popTime").asLong(0);
+      boolean ordered = field(each, "rq", "reviveQueueId").asInt(0) == OrderedBatch.REVIVE_QUEUE;
       var bits = bits(field(each, "b", "bitSet"));
       for (int bit = bits.nextSetBit(0); bit >= 0; bit = bits.nextSetBit(bit + 1)) {
         var receipt = new PopReceipt(group, topic, queueId, start + bit, time);
@@ -169,9 +169,8 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
 
   private static BitSet bits(JsonNode text) throws BadRequestException {
     try {
-      var bytes = text.binaryValue();
-      return bytes == null ? new BitSet() : BitSet.valueOf(bytes);
-    } catch (IOException e) {
+      return text.isString() ? BitSet.valueOf(text.binaryValue()) : new BitSet();
+    } catch (JacksonException e) {
       throw new BadRequestException("The bits of an ack are no Base64.");
     }
   }

@@ -1,6 +1,5 @@
 package org.ordeal.broker.consume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.ConsumerOffset;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tells a push consumer its queues of a topic, on all brokers, and whether it pulls or pops them
@@ -44,7 +44,7 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
     var body = Bodies.read(exchange.request().body());
     var group = Bodies.required(body, "consumerGroup");
     var topic = Bodies.required(body, "topic");
-    var mode = body.path("mode").asText().equals("POP") ? RequestMode.POP : RequestMode.PULL;
+    var mode = body.path("mode").asString("").equals("POP") ? RequestMode.POP : RequestMode.PULL;
     if (topic.startsWith(Topics.RETRY_PREFIX)) {
       throw AppendResponses.refusal(
           ResponseCode.NO_PERMISSION, "retry topic is not allowed to set mode");
@@ -55,7 +55,7 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
           ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist");
     }
     node.requireLeader();
-    int shared = Math.max(0, body.path("popShareQueueNum").asInt());
+    int shared = Math.max(0, body.path("popShareQueueNum").asInt(0));
     var entry = new ConsumerOffset(PREFIX + group, topic, 0, shared, mode.name());
     AppendResponses.reply(exchange, node.replica().commitOffsets(List.of(entry)));
   }
@@ -65,7 +65,7 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
     var body = Bodies.read(exchange.request().body());
     var group = Bodies.required(body, "consumerGroup");
     var topic = Bodies.required(body, "topic");
-    body.retain("strategyName", "messageModel", "clientId").removeIf(JsonNode::isContainerNode);
+    body.retain("strategyName", "messageModel", "clientId").removeIf(JsonNode::isContainer);
     var request =
         Command.request(
             RequestCode.GET_ROUTEINFO_BY_TOPIC,
@@ -81,8 +81,8 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
       throws BadRequestException {
     var clients =
         node.clients().consumers(group).stream().map(Clients.Client::id).sorted().toList();
-    var strategy = asked.path("strategyName").asText();
-    boolean all = asked.path("messageModel").asText().equals("BROADCASTING");
+    var strategy = asked.path("strategyName").asString("");
+    boolean all = asked.path("messageModel").asString("").equals("BROADCASTING");
     boolean known = strategy.equals(IN_BLOCKS) || strategy.equals(IN_TURN);
     var body = Bodies.object();
     // A follower may be catching up, and would turn a group that pops into one that pulls.
@@ -94,7 +94,7 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
     }
     var mode = mode(group, topic);
     var queues = queues(topic, route);
-    int client = clients.indexOf(asked.path("clientId").asText());
+    int client = clients.indexOf(asked.path("clientId").asString(""));
     if (!all && mode == RequestMode.POP) {
       long set = node.replica().consumerOffset(PREFIX + group, topic, 0);
       int shared = set < 0 ? node.settings().polling().sharedWith() : (int) set;
@@ -124,9 +124,9 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
     var bytes = 0L;
     var queues = new ArrayList<Queue>();
     for (var each : route) {
-      boolean readable = (each.path("perm").asInt() & Topics.PERM_READ) != 0;
-      for (int id = 0; readable && id < each.path("readQueueNums").asInt(); id++) {
-        queues.add(new Queue(each.path("brokerName").asText(), id));
+      boolean readable = (each.path("perm").asInt(0) & Topics.PERM_READ) != 0;
+      for (int id = 0; readable && id < each.path("readQueueNums").asInt(0); id++) {
+        queues.add(new Queue(each.path("brokerName").asString(""), id));
         bytes += QUEUE_BYTES + topic.length() + queues.getLast().broker().length();
         if (bytes > MAX_ANSWER_BYTES) {
           throw new BadRequestException("The route of the topic has too many queues.");

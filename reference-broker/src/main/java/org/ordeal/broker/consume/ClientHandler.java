@@ -1,8 +1,5 @@
 package org.ordeal.broker.consume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +18,9 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves heartbeats and questions about clients: 34, 35, 38, 46, 203, 204, 328, 345, and what is
@@ -45,7 +45,7 @@ record ClientHandler(BrokerContext node) {
 
   void heartbeat(Exchange exchange) throws BadRequestException {
     var body = Bodies.read(exchange.request().body());
-    var id = body.path("clientID").asText("");
+    var id = body.path("clientID").asString("");
     var client =
         new Clients.Client(
             id,
@@ -55,7 +55,7 @@ record ClientHandler(BrokerContext node) {
             node.clock().nanos());
     var created = new ArrayList<CompletableFuture<?>>();
     for (var each : body.path("consumerDataSet")) {
-      var group = each.path("groupName").asText();
+      var group = each.path("groupName").asString("");
       created.add(node.groups().ensure(group));
       var settings = node.groups().find(group);
       if (settings == null) {
@@ -77,7 +77,7 @@ record ClientHandler(BrokerContext node) {
               settings.membersTold());
     }
     for (var each : body.path("producerDataSet")) {
-      node.clients().producer(each.path("groupName").asText(), client);
+      node.clients().producer(each.path("groupName").asString(""), client);
     }
     // The client asks for the retry topic next. Without a majority it shall not wait for one.
     var _ =
@@ -91,9 +91,9 @@ record ClientHandler(BrokerContext node) {
     for (var each : set) {
       subscriptions.add(
           new Clients.Subscription(
-              each.path("topic").asText(),
-              each.path("subString").asText("*"),
-              each.path("expressionType").asText("TAG"),
+              each.path("topic").asString(""),
+              each.path("subString").asString("*"),
+              each.path("expressionType").asString("TAG"),
               each.path("subVersion").asLong(0)));
     }
     return subscriptions;
@@ -128,8 +128,8 @@ record ClientHandler(BrokerContext node) {
   void checkConfig(Exchange exchange) throws BadRequestException {
     var subscription = Bodies.read(exchange.request().body()).path("subscriptionData");
     MessageFilter.parse(
-        subscription.path("subString").asText("*"),
-        subscription.path("expressionType").asText("TAG"),
+        subscription.path("subString").asString("*"),
+        subscription.path("expressionType").asString("TAG"),
         node.settings().polling().selectors());
     exchange.reply(Command.success());
   }
@@ -275,7 +275,7 @@ record ClientHandler(BrokerContext node) {
   /** Returns the name of an enum constant, for which the C++ client sends the number. */
   private static String constant(JsonNode value, String prefix, String names, int usual) {
     String[] all = names.split(" ", -1);
-    boolean numbered = value.isInt() && value.asInt() >= 0 && value.asInt() < all.length;
-    return numbered ? prefix + all[value.asInt()] : value.asText(prefix + all[usual]);
+    boolean numbered = value.isInt() && value.asInt(0) >= 0 && value.asInt(0) < all.length;
+    return numbered ? prefix + all[value.asInt(0)] : value.asString(prefix + all[usual]);
   }
 }

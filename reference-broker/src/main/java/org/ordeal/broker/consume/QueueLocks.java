@@ -1,6 +1,5 @@
 package org.ordeal.broker.consume;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import org.ordeal.remoting.protocol.Command;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.TopicConfig;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Locks of queues for orderly consumption: 41 and 42.
@@ -173,7 +173,8 @@ final class QueueLocks {
     }
     var keys = new ArrayList<GroupQueue>();
     for (var each : body.path("mqSet")) {
-      keys.add(new GroupQueue(group, Bodies.required(each, "topic"), each.path("queueId").asInt()));
+      keys.add(
+          new GroupQueue(group, Bodies.required(each, "topic"), each.path("queueId").asInt(0)));
     }
     return keys;
   }

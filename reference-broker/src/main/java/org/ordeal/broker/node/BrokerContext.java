@@ -1,6 +1,5 @@
 package org.ordeal.broker.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.timing.ServerClock;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Components that all handlers of one broker share.

@@ -1,7 +1,5 @@
 package org.ordeal.broker.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +8,8 @@ import org.ordeal.remoting.RemotingClient;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Asks the NameServers in turn until one knows the answer. Thread-safe. */
 public record NameServerQueries(RemotingClient client, List<String> addresses) {

@@ -1,6 +1,5 @@
 package org.ordeal.broker.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
@@ -18,6 +17,7 @@ import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.SubscriptionGroup;
 import org.ordeal.replication.api.TopicConfig;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The subscription groups: created by an operator, or by the first consumer. Thread-safe. */
 public final class SubscriptionGroups {

@@ -1,6 +1,5 @@
 package org.ordeal.broker.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.TopicConfig;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The topics of this broker: those that every broker has, and those that were created and

@@ -1,20 +1,19 @@
 package org.ordeal.remoting.protocol;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Reads and writes JSON bodies as RocketMQ does, which is not always JSON: fastjson leaves numeric
@@ -23,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class Bodies {
   private static final JsonMapper MAPPER =
       JsonMapper.builder(
-              JsonFactory.builder()
+              JsonFactory.builderWithJackson2Defaults()
                   .disable(
-                      JsonFactory.Feature.CANONICALIZE_FIELD_NAMES) // Would keep clients' names.
+                      JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES) // Would keep clients' names.
                   .streamReadConstraints(
                       StreamReadConstraints.builder()
                           .maxNestingDepth(64)
@@ -33,7 +32,8 @@ public final class Bodies {
                           .maxTokenCount(500_000) // A token takes up to 70 bytes.
                           .build())
                   .build())
-          .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+          .configureForJackson2()
+          .enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
           .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
           .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
           .build();
@@ -49,11 +49,7 @@ public final class Bodies {
   }
 
   public static byte[] write(JsonNode node) {
-    try {
-      return MAPPER.writeValueAsBytes(node);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("A tree that cannot be written.", e);
-    }
+    return MAPPER.writeValueAsBytes(node);
   }
 
   public static String text(JsonNode node) {
@@ -77,7 +73,7 @@ public final class Bodies {
 
   /** Returns a text of a body, which must be there and not empty. */
   public static String required(JsonNode body, String name) throws BadRequestException {
-    var value = body.path(name).asText("");
+    var value = body.path(name).asString("");
     if (value.isEmpty()) {
       throw new BadRequestException("The request's body names no " + name + ".");
     }
@@ -88,7 +84,7 @@ public final class Bodies {
   public static JsonNode readAny(byte[] body) throws BadRequestException {
     try {
       return MAPPER.readTree(body);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new BadRequestException("The request's body is no JSON: " + firstLine(e));
     }
   }
@@ -101,7 +97,7 @@ public final class Bodies {
   }
 
   /** Returns a parser's error without the excerpt of the input that follows it. */
-  static String firstLine(IOException e) {
+  static String firstLine(JacksonException e) {
     return String.valueOf(e.getMessage()).split("\n", 2)[0];
   }
 }

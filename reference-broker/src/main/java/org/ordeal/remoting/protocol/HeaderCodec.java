@@ -1,19 +1,21 @@
 package org.ordeal.remoting.protocol;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.ByteBufUtil;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Reads headers in both formats, and writes them in JSON, like Apache RocketMQ. Stateless and
@@ -23,7 +25,7 @@ public final class HeaderCodec {
   private static final int MAX_FIELDS = 4096;
 
   private static final JsonFactory JSON =
-      JsonFactory.builder()
+      JsonFactory.builderWithJackson2Defaults()
           .streamReadConstraints(
               StreamReadConstraints.builder().maxNestingDepth(4).maxNameLength(1024).build())
           // fastjson, which Apache's clients use, is no stricter.
@@ -47,25 +49,27 @@ public final class HeaderCodec {
     }
   }
 
-  public static void encode(Command command, ByteBuf out) throws IOException {
-    try (var generator = JSON.createGenerator((OutputStream) new ByteBufOutputStream(out))) {
+  public static void encode(Command command, ByteBuf out) {
+    try (var generator =
+        JSON.createGenerator(
+            ObjectWriteContext.empty(), (OutputStream) new ByteBufOutputStream(out))) {
       generator.writeStartObject();
-      generator.writeNumberField("code", command.code());
+      generator.writeNumberProperty("code", command.code());
       if (!command.fields().isEmpty()) {
-        generator.writeObjectFieldStart("extFields");
+        generator.writeObjectPropertyStart("extFields");
         for (var field : command.fields().entrySet()) {
-          generator.writeStringField(field.getKey(), field.getValue());
+          generator.writeStringProperty(field.getKey(), field.getValue());
         }
         generator.writeEndObject();
       }
-      generator.writeNumberField("flag", command.flag());
-      generator.writeStringField("language", command.language().name());
-      generator.writeNumberField("opaque", command.opaque());
+      generator.writeNumberProperty("flag", command.flag());
+      generator.writeStringProperty("language", command.language().name());
+      generator.writeNumberProperty("opaque", command.opaque());
       if (command.remark() != null) {
-        generator.writeStringField("remark", command.remark());
+        generator.writeStringProperty("remark", command.remark());
       }
-      generator.writeStringField("serializeTypeCurrentRPC", "JSON");
-      generator.writeNumberField("version", command.version());
+      generator.writeStringProperty("serializeTypeCurrentRPC", "JSON");
+      generator.writeNumberProperty("version", command.version());
       generator.writeEndObject();
     }
   }
@@ -79,11 +83,11 @@ public final class HeaderCodec {
     var language = Language.JAVA;
     String remark = null;
     Map<String, String> fields = Map.of();
-    try (var parser = JSON.createParser(ByteBufUtil.getBytes(in))) {
+    try (var parser = JSON.createParser(ObjectReadContext.empty(), ByteBufUtil.getBytes(in))) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new CorruptFrameException("A JSON header is no object.");
       }
-      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
         var name = parser.currentName();
         var value = parser.nextToken();
         switch (name) {
@@ -100,14 +104,13 @@ public final class HeaderCodec {
       if (parser.currentToken() != JsonToken.END_OBJECT) {
         throw new CorruptFrameException("A JSON header does not end.");
       }
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new CorruptFrameException("A JSON header cannot be read: " + Bodies.firstLine(e));
     }
     return new Command(code, flag, language, version, opaque, remark, fields, body);
   }
 
-  private static int integer(JsonParser parser, JsonToken token)
-      throws IOException, CorruptFrameException {
+  private static int integer(JsonParser parser, JsonToken token) throws CorruptFrameException {
     if (token != JsonToken.VALUE_NUMBER_INT) {
       throw new CorruptFrameException(
           "The header's " + parser.currentName() + " is no whole number.");
@@ -115,16 +118,15 @@ public final class HeaderCodec {
     return parser.getIntValue();
   }
 
-  private static String text(JsonParser parser, JsonToken token)
-      throws IOException, CorruptFrameException {
+  private static String text(JsonParser parser, JsonToken token) throws CorruptFrameException {
     if (!token.isScalarValue()) {
       throw new CorruptFrameException("The header's " + parser.currentName() + " is no text.");
     }
-    return parser.getText();
+    return parser.getString();
   }
 
   private static Map<String, String> fields(JsonParser parser, JsonToken token)
-      throws IOException, CorruptFrameException {
+      throws CorruptFrameException {
     if (token == JsonToken.VALUE_NULL) {
       return Map.of();
     }
@@ -132,7 +134,7 @@ public final class HeaderCodec {
       throw new CorruptFrameException("The header's extFields are no object.");
     }
     var fields = new HashMap<String, String>();
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+    while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       var name = parser.currentName();
       var value = parser.nextToken();
       if (value != JsonToken.VALUE_NULL) {

@@ -3,8 +3,6 @@ package org.ordeal.reports.html;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
 import io.pebbletemplates.pebble.extension.AbstractExtension;
 import io.pebbletemplates.pebble.extension.Filter;
@@ -26,6 +24,9 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The filters of templates beside Pebble's own: those of {@link Figures}, with {@code nanos},
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Filters extends AbstractExtension {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   /** A filter of at most one argument. */
   @SuppressWarnings("unchecked") // a template that gives it something else fails
@@ -135,8 +136,8 @@ final class Filters extends AbstractExtension {
   static String json(@Nullable Object data) {
     try {
       return JSON.writeValueAsString(data);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("cannot write a page's data as JSON", e);
+    } catch (JacksonException e) {
+      throw new UncheckedIOException("cannot write a page's data as JSON", StableJson.checked(e));
     }
   }
 }

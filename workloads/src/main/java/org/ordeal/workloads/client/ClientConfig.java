@@ -1,10 +1,11 @@
 package org.ordeal.workloads.client;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 
 /**
  * Configuration of a client node: the JSON file that {@code -c} names.
@@ -83,9 +84,13 @@ public record ClientConfig(
    * @throws IOException if the file cannot be read or is no configuration; the message says why
    */
   public static ClientConfig read(Path file) throws IOException {
-    return JsonMapper.builder()
-        .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-        .build()
-        .readValue(file.toFile(), ClientConfig.class);
+    try {
+      return StableJson.mapper()
+          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .build()
+          .readValue(file.toFile(), ClientConfig.class);
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 }

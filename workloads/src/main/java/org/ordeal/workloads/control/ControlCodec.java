@@ -1,15 +1,16 @@
 package org.ordeal.workloads.control;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.Writer;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Turns control messages into lines and back. Thread-safe. */
 public final class ControlCodec {
 
   private final ObjectMapper json =
-      JsonMapper.builder()
+      StableJson.mapper()
           .registerSubtypes(Request.class.getPermittedSubclasses())
           .registerSubtypes(Reply.class.getPermittedSubclasses())
           .build();
@@ -32,7 +33,12 @@ public final class ControlCodec {
 
   /** Writes a message as one line, and flushes it. Several threads may share the writer. */
   public void send(Object message, Writer out) throws IOException {
-    String line = json.writeValueAsString(message) + "\n";
+    String line;
+    try {
+      line = json.writeValueAsString(message) + "\n";
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
     synchronized (out) {
       out.write(line);
       out.flush();
@@ -45,6 +51,10 @@ public final class ControlCodec {
    * @throws IOException if the line is no message of this type
    */
   public <T> T read(String line, Class<T> type) throws IOException {
-    return json.readValue(line, type);
+    try {
+      return json.readValue(line, type);
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.control.ClientControl;
@@ -157,7 +157,7 @@ class ControlTest {
     ClientConfig config =
         ClientConfig.ofNode(
             1, "c1", List.of("ns0:9876"), directory, 17, "127.0.0.1:0", List.of("p0:8081"));
-    new ObjectMapper().writeValue(directory.resolve("c1.json").toFile(), config);
+    StableJson.mapper().build().writeValue(directory.resolve("c1.json").toFile(), config);
 
     assertThat(ClientConfig.read(directory.resolve("c1.json"))).isEqualTo(config);
     assertThat(config.firstProcess()).isEqualTo(ClientConfig.PROCESSES_PER_NODE);

@@ -1,7 +1,5 @@
 package org.ordeal.faults.disk.crash;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.MappingIterator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +12,9 @@ import org.ordeal.faults.disk.trace.DiskState;
 import org.ordeal.faults.disk.trace.TraceWriter;
 import org.ordeal.faults.disk.trace.TraceWriter.TraceEntry;
 import org.ordeal.faults.disk.volume.Replay;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.MappingIterator;
 
 /**
  * What {@link org.ordeal.faults.disk.DiskControl#record} has recorded, replayed once. It needs at
@@ -41,7 +42,9 @@ public final class DiskRecord {
           }
         }
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       throw new IOException(file + " is no record of a disk: " + e.getOriginalMessage(), e);
     }
     if (record.states.isEmpty()) {

@@ -1,8 +1,5 @@
 package org.ordeal.faults.disk.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +9,10 @@ import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.PowerLoss;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The requests of {@link org.ordeal.faults.disk.DiskControl}, however they arrive. Thread-safe. */
 final class DiskRoutes {
@@ -19,7 +20,7 @@ final class DiskRoutes {
   private static final Map<String, Object> DONE = Map.of("done", true);
 
   private final DiskService service;
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
 
   private record DiskRequest(String method, String path, String body) {}
 
@@ -93,7 +94,7 @@ final class DiskRoutes {
         yield DONE;
       }
       case "POST record" -> {
-        Path file = Path.of(body(request).path("file").asText());
+        Path file = Path.of(body(request).path("file").asString(""));
         if (!file.isAbsolute() || file.normalize().startsWith(disk.options().mountPoint())) {
           throw new IllegalArgumentException("A record needs an absolute path outside its disk.");
         }
@@ -102,7 +103,7 @@ final class DiskRoutes {
         yield DONE;
       }
       case "POST marks" -> {
-        disk.mark(body(request).path("label").asText());
+        disk.mark(body(request).path("label").asString(""));
         yield DONE;
       }
       case "DELETE record" -> {
@@ -110,14 +111,14 @@ final class DiskRoutes {
         yield DONE;
       }
       case "POST snapshots" ->
-          Map.of("snapshot", disk.damage().snapshot(body(request).path("path").asText("**")));
+          Map.of("snapshot", disk.damage().snapshot(body(request).path("path").asString("**")));
       case "POST corruptions" ->
           service.corrupt(name, json.treeToValue(body(request), Corruption.class));
       default -> throw noRoute(request);
     };
   }
 
-  private ObjectNode body(DiskRequest request) throws IOException {
+  private ObjectNode body(DiskRequest request) {
     JsonNode body = json.readTree(request.body());
     if (body instanceof ObjectNode object) {
       return object;
@@ -126,15 +127,15 @@ final class DiskRoutes {
   }
 
   /** Reads the options of a disk; defaults are those of {@link DiskOptions#of}. */
-  private DiskOptions options(ObjectNode body) throws IOException {
+  private DiskOptions options(ObjectNode body) {
     for (String required : List.of("name", "backing", "mountPoint")) {
-      if (!body.hasNonNull(required)) {
+      if (body.path(required).asString("").isBlank()) {
         throw new IllegalArgumentException("A disk needs " + required + ".");
       }
     }
     DiskOptions defaults =
         DiskOptions.of(
-            body.get("name").asText(),
+            body.get("name").asString(""),
             json.treeToValue(body.get("backing"), Path.class),
             json.treeToValue(body.get("mountPoint"), Path.class));
     ObjectNode merged = json.valueToTree(defaults);
@@ -142,7 +143,7 @@ final class DiskRoutes {
     return json.treeToValue(merged, DiskOptions.class);
   }
 
-  private DiskToxic toxic(ObjectNode body) throws IOException {
+  private DiskToxic toxic(ObjectNode body) {
     ObjectNode all = json.createObjectNode().put("stream", "both").put("toxicity", 1.0);
     all.set("name", body.path("type"));
     all.putObject("attributes");

@@ -1,7 +1,5 @@
 package org.ordeal.faults.disk.server;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -17,6 +15,9 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.control.ControlSecret;
 import org.ordeal.faults.disk.server.RequestGuard.HttpRefusal;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The HTTP interface of the daemon on loopback; see {@link org.ordeal.faults.disk.DiskControl}. It
@@ -29,7 +30,7 @@ public final class DiskServer implements AutoCloseable {
   private final HttpServer http;
   private final ControlSecret secret = ControlSecret.create();
   private final RequestGuard guard;
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
   private final CountDownLatch stop = new CountDownLatch(1);
 
   /**
@@ -96,7 +97,7 @@ public final class DiskServer implements AutoCloseable {
     } catch (NoSuchElementException e) {
       status = 404;
       answer = error(status, String.valueOf(e.getMessage()));
-    } catch (IllegalArgumentException | JsonProcessingException e) {
+    } catch (IllegalArgumentException | JacksonException e) {
       status = 400;
       answer = error(status, DiskRoutes.reason(e));
     } catch (IOException | RuntimeException e) {
@@ -118,7 +119,7 @@ public final class DiskServer implements AutoCloseable {
     exchange.close();
   }
 
-  private String error(int status, String message) throws IOException {
+  private String error(int status, String message) {
     return json.writeValueAsString(Map.of("error", message, "status", status));
   }
 }

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.NoSuchElementException;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import tools.jackson.core.JacksonException;
 
 /** Disks that this JVM serves itself, with the commands of a daemon. */
 public final class LocalDisks {
@@ -18,7 +19,10 @@ public final class LocalDisks {
         (method, path, body) -> {
           try {
             return routes.answer(method, URI.create(path).getPath(), body);
-          } catch (IOException | IllegalArgumentException | NoSuchElementException refused) {
+          } catch (IOException
+              | JacksonException
+              | IllegalArgumentException
+              | NoSuchElementException refused) {
             throw new DiskException(DiskRoutes.reason(refused), refused);
           }
         });

@@ -1,8 +1,5 @@
 package org.ordeal.faults.disk.trace;
 
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SequenceWriter;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -11,6 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SequenceWriter;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes the operations of a disk into a file, one JSON object a line. It stops at {@link
@@ -28,7 +30,7 @@ public final class TraceWriter {
 
   private final SequenceWriter out;
   private long bytes;
-  private @Nullable IOException failure;
+  private @Nullable JacksonException failure;
 
   /** Creates the file, which must not exist. */
   public TraceWriter(Path file) throws IOException {
@@ -39,15 +41,15 @@ public final class TraceWriter {
             .writeValues(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW));
   }
 
-  /** Opens a record for reading. */
-  public static MappingIterator<TraceEntry> read(Path file) throws IOException {
+  /** Opens a record for reading. This method and the iterator throw {@link JacksonException}. */
+  public static MappingIterator<TraceEntry> read(Path file) {
     return json().readerFor(TraceEntry.class).readValues(file.toFile());
   }
 
   private static ObjectMapper json() {
-    ObjectMapper json = new ObjectMapper();
-    json.registerSubtypes(DiskOp.class.getPermittedSubclasses());
-    return json;
+    return JsonMapper.builderWithJackson2Defaults()
+        .registerSubtypes(DiskOp.class.getPermittedSubclasses())
+        .build();
   }
 
   /** Appends a write. */
@@ -70,7 +72,7 @@ public final class TraceWriter {
     if (bytes <= LIMIT_BYTES && failure == null) {
       try {
         out.write(new TraceEntry(System.nanoTime(), operation));
-      } catch (IOException e) {
+      } catch (JacksonException e) {
         failure = e;
       }
     }
@@ -83,7 +85,11 @@ public final class TraceWriter {
    */
   public synchronized void end() throws IOException {
     add(new DiskOp.End());
-    out.close();
+    try {
+      out.close();
+    } catch (JacksonException e) {
+      failure = failure == null ? e : failure;
+    }
     if (failure != null) {
       throw new IOException("The record could not be written: " + failure.getMessage(), failure);
     }

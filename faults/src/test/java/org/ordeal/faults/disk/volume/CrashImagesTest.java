@@ -3,7 +3,6 @@ package org.ordeal.faults.disk.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
@@ -40,6 +39,8 @@ import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The images of a record, against live power losses of the same operations. */
 @Tag("generated")
@@ -300,7 +301,7 @@ class CrashImagesTest {
                 WriteDamage.LOST,
                 "a later write to page 1 of queue was lost, page 0 was not"));
     assertThat(point.lost(point.losing(List.of(2)))).containsExactly(2, 3);
-    ObjectMapper json = new ObjectMapper();
+    ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
     assertThat(json.readValue(json.writeValueAsString(image), CrashImage.class)).isEqualTo(image);
   }
 

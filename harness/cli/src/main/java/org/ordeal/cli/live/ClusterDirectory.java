@@ -1,7 +1,5 @@
 package org.ordeal.cli.live;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -14,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.Systems;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
@@ -22,6 +21,9 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The directory of a cluster for manual tests: its configuration, logs and data. */
 final class ClusterDirectory {
@@ -31,7 +33,7 @@ final class ClusterDirectory {
    */
   private static final long CLOCK_STEP_MILLIS = 10_000;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   @Mixin private StoreOption store;
 
@@ -105,7 +107,7 @@ final class ClusterDirectory {
                             .formatted(directory())));
     JsonNode answer = ask(cluster, name, command);
     int code = answer.path("exitCode").asInt(ExitCode.INTERNAL.number());
-    String message = answer.path("sentence").asText();
+    String message = answer.path("sentence").asString("");
     PrintWriter out = spec.commandLine().getOut();
     if (code == ExitCode.PASS.number()) {
       out.println(message);
@@ -129,7 +131,7 @@ final class ClusterDirectory {
         throw new IOException("it answered " + answer.statusCode() + " " + answer.body());
       }
       return JSON.readTree(answer.body());
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       throw new EnvironmentException(
           "The process %d keeps the cluster and did not carry the command out: %s."
               .formatted(cluster.keeper(), e.getMessage()),

@@ -1,6 +1,5 @@
 package org.ordeal.cli.run;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +43,7 @@ import org.ordeal.suite.trial.BuildName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code ordeal search}: random simulated trials, for as long as the user likes. */
 @Command(

@@ -1,6 +1,5 @@
 package org.ordeal.cli.stores;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
@@ -24,6 +23,7 @@ import org.ordeal.stores.StoreRepair;
 import org.ordeal.stores.StoreReport;
 import org.ordeal.stores.StoreSource;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options of {@code ordeal check} for stores, and their check. */
 public final class StoreCheckOptions {

@@ -2,7 +2,6 @@ package org.ordeal.cli.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -26,6 +25,7 @@ import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.Targets;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import org.ordeal.reports.ConformanceReport;
@@ -131,7 +131,7 @@ class WrongBrokerTest {
 
     List<String> objects = run.output().lines().filter(line -> line.startsWith("{")).toList();
     assertThat(objects).as(run.output()).hasSize(1);
-    assertThat(new ObjectMapper().readTree(objects.getFirst()).toString())
+    assertThat(StableJson.mapper().build().readTree(objects.getFirst()).toString())
         .contains("reply-offline");
     assertThat(run.code()).isEqualTo(ExitCode.VIOLATED.number());
   }

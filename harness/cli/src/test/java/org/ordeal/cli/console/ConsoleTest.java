@@ -2,7 +2,6 @@ package org.ordeal.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,6 +24,7 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.verdict.Judge;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.node.ObjectNode;
 
 final class ConsoleTest {
 

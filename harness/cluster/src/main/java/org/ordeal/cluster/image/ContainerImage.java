@@ -2,8 +2,6 @@ package org.ordeal.cluster.image;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.command.LoadImageCallback;
@@ -38,7 +36,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarFile;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.EnvironmentException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * An image that can be saved, or loaded into an engine.
@@ -138,7 +140,7 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
           .filter(id -> !id.equals(after.getId()))
           .ifPresent(replaced -> remove(engine, replaced));
       return true;
-    } catch (IOException | DockerClientException e) {
+    } catch (IOException | JacksonException | DockerClientException e) {
       throw failed(name, e);
     } finally {
       boolean _ = archive.toFile().delete();
@@ -149,7 +151,7 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
     try (TarFile tar = new TarFile(archive)) {
       for (TarArchiveEntry entry : tar.getEntries()) {
         if (entry.getName().equals("config.json")) {
-          return new ObjectMapper().readTree(tar.getInputStream(entry));
+          return StableJson.mapper().build().readTree(tar.getInputStream(entry));
         }
       }
     }
@@ -162,7 +164,7 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
    * of Docker 29.
    */
   private static boolean has(InspectImageResponse image, JsonNode configuration) {
-    ObjectMapper json = new ObjectMapper();
+    ObjectMapper json = StableJson.mapper().build();
     return image.getRootFS() != null
         && image.getConfig() != null
         && configuration
@@ -174,7 +176,7 @@ public record ContainerImage(String name, JibContainerBuilder content, Path cach
         && configuration
             .at("/config/Env")
             .valueStream()
-            .map(JsonNode::asText)
+            .map(node -> node.asString(""))
             .toList()
             .equals(List.of(requireNonNullElse(image.getConfig().getEnv(), new String[0])));
   }

@@ -275,7 +275,7 @@ public final class ServingCluster implements RunningCluster {
             dialled(node(broker).member()), GET_BROKER_RUNTIME_INFO, Map.of(), ROLE_TIMEOUT);
     return answer.isMissingNode()
         ? OptionalLong.empty()
-        : OptionalLong.of(answer.at("/table/commitLogMaxOffset").asLong());
+        : OptionalLong.of(answer.at("/table/commitLogMaxOffset").asLong(0));
   }
 
   @Override
@@ -431,7 +431,7 @@ public final class ServingCluster implements RunningCluster {
         .allMatch(
             byId ->
                 byId.properties().stream()
-                    .anyMatch(id -> id.getValue().asText().startsWith(broker.name() + ":")));
+                    .anyMatch(id -> id.getValue().asString("").startsWith(broker.name() + ":")));
   }
 
   @Override

@@ -1,8 +1,5 @@
 package org.ordeal.cluster.systems;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -14,6 +11,10 @@ import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Commands to a DLedger group: requests of {@code DLedgerRequestCode}, which travel as JSON in the
@@ -28,7 +29,7 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
   private static final int LEADERSHIP_TRANSFER = 51_005;
   private static final int SUCCESS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   @Override
   public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
@@ -38,7 +39,7 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
         leader,
         LEADERSHIP_TRANSFER,
         request(leader)
-            .put("term", known.path("term").asLong())
+            .put("term", known.path("term").asLong(0))
             .put("transferId", spec.raftId(leader))
             .put("transfereeId", spec.raftId(successor)));
   }
@@ -53,7 +54,7 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
           WireConnection.call(
               addresses.apply(to), code, Map.of(), JSON.writeValueAsBytes(request), TIMEOUT);
       JsonNode body = answer.json();
-      if (body.path("code").asInt() != SUCCESS) {
+      if (body.path("code").asInt(0) != SUCCESS) {
         throw new FaultException(
             "%s refused DLedger's request %d %s: code %s."
                 .formatted(to.name(), code, request, body.path("code")));

@@ -1,6 +1,5 @@
 package org.ordeal.cluster.systems;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Commands to a group of reference brokers, by requests of its own.
@@ -47,7 +47,7 @@ record ReferenceCommands(ClusterSpec spec, Function<PlannedNode, InetSocketAddre
       Map<String, String> members = new TreeMap<>();
       for (JsonNode member : call(leader, SHOW_GROUP, Map.of()).json().path("members")) {
         // Such as n0-n0:40911.
-        String address = member.asText().replaceFirst(".*?-", "");
+        String address = member.asString("").replaceFirst(".*?-", "");
         members.put(address.replaceFirst(":.*", ""), address);
       }
       return members;

@@ -8,8 +8,6 @@ import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONSUME_STAT
 import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_AND_CREATE_TOPIC;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,7 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.workloads.client.ClusterAccess;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Asks brokers which topics they know, and copies topics from a master to its slaves.
@@ -34,7 +36,7 @@ public final class BrokerTopics {
       List.of(
           "readQueueNums", "writeQueueNums", "perm", "topicFilterType", "topicSysFlag", "order");
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   private BrokerTopics() {}
 
@@ -92,9 +94,9 @@ public final class BrokerTopics {
                   Stream.of("%RETRY%", ClusterAccess.OWN.probeTopic())
                       .noneMatch(queue.getKey()::contains))
           .map(Map.Entry::getValue)
-          .mapToLong(at -> at.path("brokerOffset").asLong() - at.path("consumerOffset").asLong())
+          .mapToLong(at -> at.path("brokerOffset").asLong(0) - at.path("consumerOffset").asLong(0))
           .reduce(Long::sum);
-    } catch (IOException | IllegalArgumentException unanswered) {
+    } catch (IOException | JacksonException | IllegalArgumentException unanswered) {
       return OptionalLong.empty();
     }
   }
@@ -124,11 +126,11 @@ public final class BrokerTopics {
     Map<String, String> fields = new HashMap<>(Map.of("topic", topic, "defaultTopic", "TBW102"));
     SETTINGS.stream()
         .filter(settings::has)
-        .forEach(name -> fields.put(name, settings.get(name).asText()));
+        .forEach(name -> fields.put(name, settings.get(name).asString("")));
     fields.put(
         "attributes",
         settings.path("attributes").properties().stream()
-            .map(attribute -> "+" + attribute.getKey() + "=" + attribute.getValue().asText())
+            .map(attribute -> "+" + attribute.getKey() + "=" + attribute.getValue().asString(""))
             .collect(joining(",")));
     return fields;
   }

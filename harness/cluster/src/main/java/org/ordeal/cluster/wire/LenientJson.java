@@ -2,10 +2,6 @@ package org.ordeal.cluster.wire;
 
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * Reads JSON as fastjson writes it: keys may be numbers or whole objects, which no other parser
@@ -30,7 +30,8 @@ public final class LenientJson {
           "\\G\\s*+(\"(?:[^\"\\\\]++|\\\\.)*+\"|[-+.\\dEtruefalsn]++|[\\[\\]{}:,]|\\z)");
 
   private static final ObjectReader STRING =
-      new ObjectMapper()
+      StableJson.mapper()
+          .build()
           .readerFor(String.class)
           .with(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
           .with(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER);
@@ -106,7 +107,7 @@ public final class LenientJson {
     try {
       String string = STRING.readValue(token);
       return LITERAL.matcher(string).matches() ? '"' + string + '"' : string;
-    } catch (JsonProcessingException badEscape) {
+    } catch (JacksonException badEscape) {
       throw new IllegalArgumentException("no JSON before character " + at, badEscape);
     }
   }

@@ -6,7 +6,6 @@ import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CONFI
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONTROLLER_CONFIG;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.io.StringReader;
@@ -19,6 +18,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 import org.ordeal.workloads.control.Leadership;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Asks brokers for their roles, and NameServers for the leaders.
@@ -66,7 +66,7 @@ public final class RoleObserver {
    */
   public static Optional<String> leaderAddress(
       WireEndpoint nameServer, String group, Duration timeout) {
-    return Optional.ofNullable(registered(nameServer, group, timeout).path("0").textValue());
+    return Optional.ofNullable(registered(nameServer, group, timeout).path("0").stringValue(null));
   }
 
   /** Returns the addresses of a group's brokers by id; none if the NameServer does not answer. */

@@ -1,12 +1,13 @@
 package org.ordeal.cluster.wire;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A command of the remoting protocol: an answer, or a request.
@@ -35,7 +36,7 @@ public record WireCommand(
 
   /** Apache writes numbers as names of fields, which no strict JSON has. */
   private static final ObjectMapper JSON =
-      JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES).build();
+      StableJson.mapper().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build();
 
   public WireCommand {
     fields = Map.copyOf(fields);
@@ -67,6 +68,10 @@ public record WireCommand(
    * @throws IOException if it is no JSON
    */
   public JsonNode json() throws IOException {
-    return JSON.readTree(text());
+    try {
+      return JSON.readTree(text());
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 }

@@ -1,8 +1,5 @@
 package org.ordeal.cluster.wire;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +14,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Frames of RocketMQ's remoting protocol, in both header formats.
@@ -45,7 +46,7 @@ public final class WireFormat {
   private static final int CLIENT_VERSION = 433;
   private static final List<String> LANGUAGES =
       Stream.of(LanguageCode.values()).map(Enum::name).toList();
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   private WireFormat() {}
 
@@ -72,7 +73,7 @@ public final class WireFormat {
           (binary ? BINARY : 0) << 24 | encoded.length,
           encoded,
           body);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("This header cannot be written: " + header, e);
     }
   }
@@ -130,6 +131,8 @@ public final class WireFormat {
       return frame[0] == BINARY ? binary(header, body) : json(header, body);
     } catch (BufferUnderflowException | NegativeArraySizeException e) {
       throw new IOException("a binary header with impossible lengths", e);
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
     }
   }
 
@@ -145,21 +148,33 @@ public final class WireFormat {
         body);
   }
 
-  private static WireCommand json(byte[] header, byte[] body) throws IOException {
+  private static WireCommand json(byte[] header, byte[] body) {
     JsonNode read = JSON.readTree(header);
     Map<String, String> fields = new LinkedHashMap<>();
     read.path("extFields")
         .properties()
-        .forEach(field -> fields.put(field.getKey(), field.getValue().asText()));
+        .forEach(field -> fields.put(field.getKey(), fieldText(field.getValue())));
     return new WireCommand(
-        read.path("code").asInt(),
-        read.path("opaque").asInt(),
-        read.path("flag").asInt(),
+        int32(read.path("code")),
+        int32(read.path("opaque")),
+        int32(read.path("flag")),
         false,
-        read.path("remark").asText(""),
+        read.path("remark").asString(""),
         fields,
         body,
-        read.path("language").asText());
+        fieldText(read.path("language")));
+  }
+
+  /** Keeps a null apart from an empty text. */
+  private static String fieldText(JsonNode value) {
+    return value.isNull() ? "null" : value.asString("");
+  }
+
+  /** Takes the low bits of a larger number, and 1 for true. A code of 0 would be a success. */
+  private static int int32(JsonNode value) {
+    return value.isNumber()
+        ? value.numberValue().intValue()
+        : value.asInt(value.asBoolean(false) ? 1 : 0);
   }
 
   private static WireCommand binary(byte[] header, byte[] body) {

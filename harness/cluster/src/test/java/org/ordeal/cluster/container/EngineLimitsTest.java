@@ -2,10 +2,10 @@ package org.ordeal.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.model.Info;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.text.StableJson;
 
 class EngineLimitsTest {
   private static final String ORDINARY =
@@ -45,7 +45,7 @@ class EngineLimitsTest {
   }
 
   private static Info info(String json) throws IOException {
-    return new ObjectMapper().readValue(json, Info.class);
+    return StableJson.mapper().build().readValue(json, Info.class);
   }
 
   @Test

@@ -3,9 +3,6 @@ package org.ordeal.cluster.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import com.sun.net.httpserver.HttpExchange;
@@ -28,13 +25,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.image.ContainerImage;
 import org.ordeal.cluster.image.ToyImages;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.EnvironmentException;
 import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
 import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Loads images into a stand-in for Docker 29, whose ids are not those of the archives. */
 class ImageStoresTest {
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = StableJson.mapper().build();
   private volatile @Nullable JsonNode stored;
   private volatile boolean ignoresArchives;
   private HttpServer server;

@@ -25,7 +25,7 @@ class WireFormatTest {
     assertThat(read.code()).isEqualTo(7);
     assertThat(read.binary()).isEqualTo(binary);
     assertThat(read.fields()).isEqualTo(Map.of("a", "b"));
-    assertThat(read.json().path("0").asText()).isEqualTo("n0:1");
+    assertThat(read.json().path("0").asString()).isEqualTo("n0:1");
   }
 
   @ParameterizedTest
@@ -33,6 +33,26 @@ class WireFormatTest {
       strings = {"ffffffff", "7fffffff", "0000000400000009", "000000060100000200ff", "000000"})
   void shouldRefuseImpossibleLengths(String hex) {
     assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex))).isInstanceOf(IOException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{", "{\"code\":x}"})
+  void shouldRefuseAHeaderOrBodyThatIsNoJson(String text) {
+    byte[] json = text.getBytes(StandardCharsets.UTF_8);
+
+    assertThatThrownBy(() -> read(withHeader(text))).isInstanceOf(IOException.class);
+    assertThatThrownBy(WireCommand.success(json)::json).isInstanceOf(IOException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4294967297", "true"})
+  void shouldNotTakeAnOddCodeForASuccess(String code) throws IOException {
+    assertThat(read(withHeader("{\"code\":" + code + "}")).succeeded()).isFalse();
+  }
+
+  private static byte[] withHeader(String text) {
+    byte[] header = text.getBytes(StandardCharsets.UTF_8);
+    return WireFormat.frame(4 + header.length, header.length, header, new byte[0]);
   }
 
   private static WireCommand read(byte[] frame) throws IOException {

@@ -103,7 +103,7 @@ public final class WireBroker implements FullAccess, AutoCloseable {
   public Set<String> topics() throws IOException, InterruptedException {
     Set<String> names = new HashSet<>();
     WireCommand answer = succeeded(ask(RequestCode.GET_ALL_TOPIC_CONFIG, Map.of(), NOTHING));
-    answer.json().path("topicConfigTable").fieldNames().forEachRemaining(names::add);
+    answer.json().path("topicConfigTable").propertyNames().forEach(names::add);
     return names;
   }
 

@@ -1,6 +1,5 @@
 package org.ordeal.explore.recovery;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -30,8 +29,11 @@ import org.ordeal.explore.recovery.HelperMain.HelperAnswer;
 import org.ordeal.explore.recovery.HelperMain.HelperRequest;
 import org.ordeal.explore.recovery.HelperMain.HelperSetup;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Recovers stores in one JVM that has the system's own jars, several at a time. Its anomalies are
@@ -41,7 +43,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final long MAX_RESIDENT_KIB = 700 << 10;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
   private static final String SILENT = "<configuration><root level=\"OFF\"/></configuration>";
 
   private final Path directory;
@@ -175,7 +177,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
             }
           }
         }
-      } catch (IOException e) {
+      } catch (IOException | JacksonException e) {
         // It has ended within a line.
       }
       ended = true;

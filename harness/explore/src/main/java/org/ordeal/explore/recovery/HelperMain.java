@@ -1,6 +1,5 @@
 package org.ordeal.explore.recovery;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -25,11 +24,14 @@ import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.MessageAccess;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.Documents;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The program of the {@link HelperJvm}: one question on each line of standard input, one answer on
@@ -38,7 +40,7 @@ import org.ordeal.model.store.Documents;
 public final class HelperMain {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   /**
    * All that the helper must know.
@@ -128,7 +130,7 @@ public final class HelperMain {
       } finally {
         loaders.add(loader);
       }
-    } catch (IOException | InterruptedException e) {
+    } catch (JacksonException | InterruptedException e) {
       throw new IllegalStateException("The helper cannot answer.", e);
     }
   }

@@ -1,7 +1,5 @@
 package org.ordeal.history.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,10 +8,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes a history as JSON, one operation a line. Not thread-safe.
@@ -23,18 +26,12 @@ import org.ordeal.history.Operation;
  */
 public final class HistoryWriter implements Closeable {
 
-  private static final Set<Class<?>> SCALARS =
-      Set.of(
-          String.class,
-          Boolean.class,
-          Double.class,
-          Long.class,
-          Integer.class,
-          Short.class,
-          Byte.class);
-
   private static final int BUFFER_BYTES = 1 << 16;
-  private static final JsonFactory JSON = new JsonFactory().setRootValueSeparator(null);
+  private static final JsonFactory JSON =
+      StableJson.factory()
+          .rootValueSeparator((String) null)
+          .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+          .build();
 
   private final JsonGenerator json;
 
@@ -55,8 +52,7 @@ public final class HistoryWriter implements Closeable {
 
   /** Writes to a stream, which {@link #close} closes. */
   public static HistoryWriter to(OutputStream out) throws IOException {
-    return new HistoryWriter(
-        JSON.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT));
+    return new HistoryWriter(JSON.createGenerator(ObjectWriteContext.empty(), out));
   }
 
   /**
@@ -65,35 +61,48 @@ public final class HistoryWriter implements Closeable {
    * @throws IllegalArgumentException if the value is no plain data
    */
   public void write(Operation operation) throws IOException {
-    json.writeStartObject();
-    field("index", operation.index());
-    field("time", operation.time());
-    field("process", operation.byNemesis() ? "nemesis" : operation.process());
-    field("type", operation.type());
-    field("f", operation.f());
-    json.writeFieldName("value");
-    value(operation.value());
-    field("key", operation.key());
-    field("node", operation.node());
-    field("error", operation.error());
-    json.writeEndObject();
-    json.writeRaw('\n');
+    try {
+      json.writeStartObject();
+      field("index", operation.index());
+      field("time", operation.time());
+      field("process", operation.byNemesis() ? "nemesis" : operation.process());
+      field("type", operation.type());
+      field("f", operation.f());
+      json.writeName("value");
+      value(operation.value());
+      field("key", operation.key());
+      field("node", operation.node());
+      field("error", operation.error());
+      json.writeEndObject();
+      json.writeRaw('\n');
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 
-  private void field(String name, @Nullable Object value) throws IOException {
+  private void field(String name, @Nullable Object value) {
     if (value != null) {
-      json.writeFieldName(name);
+      json.writeName(name);
       value(value);
     }
   }
 
-  private void value(@Nullable Object value) throws IOException {
+  private void value(@Nullable Object value) {
     if (value instanceof Double number && !Double.isFinite(number)) {
       throw new IllegalArgumentException("JSON has no way to write " + number);
     } else if (value instanceof Float number) {
       value(number.doubleValue());
-    } else if (value != null && SCALARS.contains(value.getClass())) {
-      json.writeObject(value);
+    } else if (value instanceof Double number) {
+      json.writeNumber(number);
+    } else if (value instanceof Long
+        || value instanceof Integer
+        || value instanceof Short
+        || value instanceof Byte) {
+      json.writeNumber(((Number) value).longValue());
+    } else if (value instanceof String text) {
+      json.writeString(text);
+    } else if (value instanceof Boolean truth) {
+      json.writeBoolean(truth);
     } else if (value == null) {
       json.writeNull();
     } else if (value instanceof Enum<?> constant) {
@@ -107,7 +116,7 @@ public final class HistoryWriter implements Closeable {
     } else if (value instanceof Map<?, ?> map) {
       json.writeStartObject();
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        json.writeFieldName(String.valueOf(entry.getKey()));
+        json.writeName(String.valueOf(entry.getKey()));
         value(entry.getValue());
       }
       json.writeEndObject();
@@ -119,11 +128,19 @@ public final class HistoryWriter implements Closeable {
 
   /** Hands what was written so far to the operating system. */
   public void flush() throws IOException {
-    json.flush();
+    try {
+      json.flush();
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 
   @Override
   public void close() throws IOException {
-    json.close();
+    try {
+      json.close();
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 }

@@ -1,9 +1,5 @@
 package org.ordeal.history.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -14,11 +10,18 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
 import org.ordeal.history.format.ExactNumbers.NotKept;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads operations as JSON, one object a line. */
 final class JsonLines extends HistoryReader.Decoder {
 
-  private static final JsonFactory JSON = new JsonFactory();
+  private static final JsonFactory JSON = StableJson.factory().build();
 
   private final PlainLines shortcut = new PlainLines();
   private final LineSource lines;
@@ -56,20 +59,20 @@ final class JsonLines extends HistoryReader.Decoder {
 
   /** Returns the fields of the current line; null if it was cut off. */
   private @Nullable Map<String, @Nullable Object> fields() {
-    try (JsonParser parser = JSON.createParser(lines.content())) {
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), lines.content())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
-        throw new JsonParseException(
-            parser, "it begins with " + CanonicalText.brief(String.valueOf(parser.getText())));
+        throw new StreamReadException(
+            parser, "it begins with " + CanonicalText.brief(String.valueOf(parser.getString())));
       }
       Map<String, @Nullable Object> fields = object(parser);
       if (parser.nextToken() != null) {
-        throw new JsonParseException(parser, "something follows the object");
+        throw new StreamReadException(parser, "something follows the object");
       }
       if (inexact != null) {
         throw bad(inexact);
       }
       return fields;
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       if (lines.terminated()) {
         throw bad(
             "not a JSON object: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
@@ -82,11 +85,11 @@ final class JsonLines extends HistoryReader.Decoder {
     }
   }
 
-  private Map<String, @Nullable Object> object(JsonParser parser) throws IOException {
+  private Map<String, @Nullable Object> object(JsonParser parser) {
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
-    for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+    for (String field = parser.nextName(); field != null; field = parser.nextName()) {
       if (map.containsKey(field)) {
-        throw new JsonParseException(parser, "Duplicate field '" + field + "'");
+        throw new StreamReadException(parser, "Duplicate field '" + field + "'");
       }
       parser.nextToken();
       map.put(field, value(parser));
@@ -94,9 +97,9 @@ final class JsonLines extends HistoryReader.Decoder {
     return map;
   }
 
-  private @Nullable Object value(JsonParser parser) throws IOException {
+  private @Nullable Object value(JsonParser parser) {
     return switch (parser.currentToken()) {
-      case VALUE_STRING -> parser.getText();
+      case VALUE_STRING -> parser.getString();
       case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
       case START_OBJECT -> object(parser);
@@ -111,15 +114,16 @@ final class JsonLines extends HistoryReader.Decoder {
     };
   }
 
-  private @Nullable Object number(JsonParser parser) throws IOException {
+  private @Nullable Object number(JsonParser parser) {
     try {
       if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT) {
-        return ExactNumbers.decimal(parser.getText());
+        return ExactNumbers.decimal(parser.getString());
       }
       if (parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
         return parser.getLongValue();
       }
-      inexact = "the number " + CanonicalText.brief(parser.getText()) + " does not fit in 64 bits";
+      inexact =
+          "the number " + CanonicalText.brief(parser.getString()) + " does not fit in 64 bits";
     } catch (NotKept e) {
       inexact = e.getMessage();
     }

@@ -1,4 +1,4 @@
-/** How constants and counts are spelled in documents and messages. */
+/** How constants, counts and JSON are spelled in documents and messages. */
 @NullMarked
 package org.ordeal.history.text;
 

@@ -1,6 +1,5 @@
 package org.ordeal.kubernetes.job;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,9 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.kubernetes.job.PodMain.PodCommand;
 import org.ordeal.kubernetes.job.PodMain.PodState;
 import org.ordeal.model.store.FileTree;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The client of one pod's {@link PodMain}, through a port-forward of the API server. A request that
@@ -44,7 +46,7 @@ final class PodLink implements AutoCloseable {
   private static final int PIECE_TRIES = 5;
   private static final Duration PIECE_TIMEOUT = Duration.ofSeconds(4);
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = StableJson.mapper().build();
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -68,9 +70,13 @@ final class PodLink implements AutoCloseable {
 
   /** Returns the pod's state, with the lines of output that no earlier call has returned. */
   PodState state() throws IOException, InterruptedException {
-    PodState state = json.readValue(ask("state?" + lines), PodState.class);
-    lines += state.lines().size();
-    return state;
+    try {
+      PodState state = json.readValue(ask("state?" + lines), PodState.class);
+      lines += state.lines().size();
+      return state;
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 
   /** Sends files, by their names below {@code /data}, and starts the command. */

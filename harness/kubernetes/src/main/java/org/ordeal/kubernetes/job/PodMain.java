@@ -1,6 +1,5 @@
 package org.ordeal.kubernetes.job;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedReader;
@@ -24,7 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.CarriedSystem;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.ExitCode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Process 1 of a Job's pod: runs {@code ordeal} as a child process, and hands out its results.
@@ -67,7 +69,7 @@ public final class PodMain {
   /** A line of standard output, or else of standard error. */
   record OutputLine(boolean result, String text) {}
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = StableJson.mapper().build();
   private final int shard = Integer.parseInt(System.getenv("JOB_COMPLETION_INDEX")) + 1;
   private final List<OutputLine> lines = new ArrayList<>();
 
@@ -181,6 +183,8 @@ public final class PodMain {
       byte[] state = json.writeValueAsBytes(state(Integer.parseInt(number)));
       exchange.sendResponseHeaders(200, state.length);
       exchange.getResponseBody().write(state);
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
     } finally {
       if (answering) {
         askedNanos = System.nanoTime();

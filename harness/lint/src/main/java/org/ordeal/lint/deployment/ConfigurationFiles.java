@@ -2,10 +2,6 @@ package org.ordeal.lint.deployment;
 
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines.Property;
@@ -27,6 +24,9 @@ import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Finds the configuration of RocketMQ in property files, in the proxy's JSON, in Kubernetes
@@ -369,24 +369,25 @@ final class ConfigurationFiles {
    */
   private static PropertyLines proxy(String name, String text, int start) {
     List<Property> entries = new ArrayList<>();
-    try (JsonParser json = new ObjectMapper().createParser(text)) {
+    try (JsonParser json = StableJson.mapper().build().createParser(text)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         throw new UsageException("Cannot lint %s: it holds no JSON object.".formatted(name));
       }
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
+      while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         String key = json.currentName();
         int line = json.currentTokenLocation().getLineNr() + start - 1;
         json.nextToken();
-        entries.add(new Property(name, line, key, json.getText()));
+        entries.add(new Property(name, line, key, json.getString()));
         json.skipChildren();
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new UsageException(
           "Cannot lint %s:%d: it is no JSON: %s."
-              .formatted(name, e.getLocation().getLineNr(), e.getOriginalMessage()),
+              .formatted(
+                  name,
+                  e.getLocation() == null ? start : e.getLocation().getLineNr(),
+                  e.getOriginalMessage()),
           e);
-    } catch (IOException e) {
-      throw new UsageException("Cannot read %s: %s.".formatted(name, e.getMessage()), e);
     }
     return new PropertyLines(name, ServerKind.PROXY, entries, List.of(), List.of());
   }

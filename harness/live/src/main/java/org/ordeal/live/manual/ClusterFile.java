@@ -1,15 +1,16 @@
 package org.ordeal.live.manual;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
+import tools.jackson.core.JacksonException;
 
 /**
  * {@code cluster.json}: what {@code ordeal cluster up} leaves for {@code status} and {@code down}.
@@ -58,16 +59,21 @@ public record ClusterFile(
 
   /** Writes the file atomically, readable by its owner only. */
   public void write(Path directory) throws IOException {
-    byte[] json = new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(this);
+    byte[] json =
+        StableJson.mapper().build().writerWithDefaultPrettyPrinter().writeValueAsBytes(this);
     FileTree.replace(directory.resolve(NAME), json);
   }
 
   /** Reads the file; empty if it does not exist. */
   public static Optional<ClusterFile> read(Path directory) throws IOException {
     Path file = directory.resolve(NAME);
-    return Files.exists(file)
-        ? Optional.of(new ObjectMapper().readValue(file.toFile(), ClusterFile.class))
-        : Optional.empty();
+    try {
+      return Files.exists(file)
+          ? Optional.of(StableJson.mapper().build().readValue(file.toFile(), ClusterFile.class))
+          : Optional.empty();
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 
   public static void remove(Path directory) throws IOException {

@@ -7,9 +7,6 @@ import static org.ordeal.live.pages.LoopbackServer.send;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.live.pages.LoopbackServer;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -25,6 +23,9 @@ import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.html.Templates;
 import org.ordeal.verdict.program.ProgramResult;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Serves the live page of one cluster. Safe for use by several threads.
@@ -56,7 +57,7 @@ public final class LiveServer implements AutoCloseable {
   private static final long EVENT_MILLIS = 250;
   private static final String JSON_TYPE = "application/json";
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = StableJson.mapper().build();
   private final LoopbackServer server;
   private final LiveView view;
   private final CountDownLatch stop = new CountDownLatch(1);
@@ -143,7 +144,7 @@ public final class LiveServer implements AutoCloseable {
       done = carryOut(name, json.readTree(body));
     } catch (OrdealException refused) {
       done = new CommandResult(refused.exitCode(), refused.getMessage());
-    } catch (JsonProcessingException broken) {
+    } catch (JacksonException broken) {
       done = new CommandResult(ExitCode.USAGE, "The command is no JSON.");
     } catch (InterruptedException over) {
       Thread.currentThread().interrupt();
@@ -157,21 +158,21 @@ public final class LiveServer implements AutoCloseable {
   private CommandResult carryOut(String name, JsonNode command) throws InterruptedException {
 
     return switch (name) {
-      case "inject" -> new CommandResult(view.inject(command.path("fault").asText()));
+      case "inject" -> new CommandResult(view.inject(command.path("fault").asString("")));
       case "heal" ->
           new CommandResult(
-              view.heal(command.has("number") ? (Integer) command.path("number").asInt() : null));
-      case "send" -> new CommandResult(view.send(command.path("count").asInt()));
+              view.heal(command.has("number") ? (Integer) command.path("number").asInt(0) : null));
+      case "send" -> new CommandResult(view.send(command.path("count").asInt(0)));
       case "read" -> new CommandResult(view.read());
       case "messages" -> {
-        String topic = command.path("topic").asText();
+        String topic = command.path("topic").asString("");
         List<LiveView.Stored> messages = view.messages(topic);
         String message = "The topic %s has %,d messages.".formatted(topic, messages.size());
         yield new CommandResult(ExitCode.PASS.number(), message, null, messages);
       }
       case "check" -> {
         ProgramResult result =
-            view.check(command.path("topic").asText(), command.path("group").asText());
+            view.check(command.path("topic").asString(""), command.path("group").asString(""));
         yield new CommandResult(
             ExitCode.PASS.number(), String.join("\n", result.lines()), result, null);
       }
@@ -180,9 +181,9 @@ public final class LiveServer implements AutoCloseable {
       case "topic" ->
           new CommandResult(
               view.createTopic(
-                  command.path("topic").asText(),
-                  command.path("queues").asInt(),
-                  command.path("attributes").asText()));
+                  command.path("topic").asString(""),
+                  command.path("queues").asInt(0),
+                  command.path("attributes").asString("")));
       case "rate" -> new CommandResult(view.rate(command.path("perSecond").asInt(-1)));
       default ->
           throw UsageException.unknownName(

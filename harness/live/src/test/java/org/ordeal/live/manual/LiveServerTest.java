@@ -2,8 +2,6 @@ package org.ordeal.live.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.databind.JsonNode;
 
 class LiveServerTest {
 
@@ -31,7 +31,7 @@ class LiveServerTest {
   /** An answer: its head, and the lines behind it as far as they were asked for. */
   private record Answer(String status, List<String> head, List<String> body) {
     JsonNode json() throws IOException {
-      return new ObjectMapper().readTree(body.getFirst());
+      return StableJson.mapper().build().readTree(body.getFirst());
     }
   }
 
@@ -82,14 +82,15 @@ class LiveServerTest {
 
     Answer events = ask("GET " + page.getPath() + "events", page.getAuthority(), "");
     JsonNode state =
-        new ObjectMapper()
+        StableJson.mapper()
+            .build()
             .readTree(
                 events.body().stream()
                     .filter(line -> line.startsWith("data: "))
                     .findFirst()
                     .orElseThrow()
                     .substring("data: ".length()));
-    assertThat(state.path("nodes").path(0).path("role").asText()).isEqualTo("leader");
+    assertThat(state.path("nodes").path(0).path("role").asString()).isEqualTo("leader");
     assertThat(state.path("leaders").path(0).path("to").isNull()).isTrue();
   }
 
@@ -97,7 +98,7 @@ class LiveServerTest {
   void shouldCarryOutCommands() throws Exception {
     Answer killed = post("inject", "{\"fault\":\"kill:leader@a=1\"}", JSON);
     assertThat(killed.json().path("exitCode").asInt()).isZero();
-    assertThat(killed.json().path("sentence").asText()).isEqualTo("kill:leader@a=1 is active.");
+    assertThat(killed.json().path("sentence").asString()).isEqualTo("kill:leader@a=1 is active.");
     post("heal", "{}", JSON);
     post("heal", "{\"number\":3}", JSON);
     post("send", "{\"count\":10}", JSON + "; charset=utf-8");
@@ -115,7 +116,7 @@ class LiveServerTest {
     assertThat(view.commands).containsExactly("messages orders");
     assertThat(answer.path("exitCode").asInt()).isZero();
     assertThat(answer.path("messages"))
-        .extracting(message -> message.path("body").asText())
+        .extracting(message -> message.path("body").asString())
         .containsExactly("YQ==", "/w==");
   }
 
@@ -123,7 +124,7 @@ class LiveServerTest {
   void shouldSayWhyACommandFailed() throws Exception {
     JsonNode failed = post("inject", "{\"fault\":\"broken\"}", JSON).json();
     assertThat(failed.path("exitCode").asInt()).isEqualTo(75);
-    assertThat(failed.path("sentence").asText()).isEqualTo("It was not injected.");
+    assertThat(failed.path("sentence").asString()).isEqualTo("It was not injected.");
     assertThat(post("explode", "{}", JSON).json().path("exitCode").asInt()).isEqualTo(64);
     assertThat(post("heal", "{", JSON).json().path("exitCode").asInt()).isEqualTo(64);
   }

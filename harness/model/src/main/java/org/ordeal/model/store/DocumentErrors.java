@@ -3,10 +3,6 @@ package org.ordeal.model.store;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,6 +12,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.Suggestions;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
 /** Finds what is wrong with a document, and describes it by its fields instead of our classes. */
 final class DocumentErrors {
@@ -86,11 +86,8 @@ final class DocumentErrors {
 
   /** Returns the message for an exception of Jackson or of {@link #requireComplete}. */
   static String describe(Exception wrong) {
-    if (!(wrong instanceof JsonMappingException mapping)) {
-      return wrong instanceof JsonProcessingException syntax
-          // The token may be a secret whose quotes were forgotten.
-          ? syntax.getOriginalMessage().replaceFirst("(?<=^Unrecognized token) '[^']*'", "")
-          : String.valueOf(wrong.getMessage());
+    if (!(wrong instanceof JacksonException mapping)) {
+      return String.valueOf(wrong.getMessage());
     }
     String field =
         name(
@@ -98,9 +95,18 @@ final class DocumentErrors {
                 .map(
                     step ->
                         step.getIndex() < 0
-                            ? "." + step.getFieldName()
+                            ? "." + step.getPropertyName()
                             : "[" + step.getIndex() + "]")
                 .collect(joining()));
+    if (!(mapping instanceof DatabindException)) {
+      // The token may be a secret whose quotes were forgotten.
+      String syntax =
+          mapping
+              .getOriginalMessage()
+              .replaceFirst("(?<=^Unrecognized token) '[^']*'", "")
+              .replace("Duplicate Object property", "Duplicate field");
+      return mapping.getPath().isEmpty() ? syntax : "%s is invalid: %s".formatted(field, syntax);
+    }
     if (mapping instanceof UnrecognizedPropertyException unknown) {
       List<String> known =
           unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();

@@ -1,22 +1,5 @@
 package org.ordeal.model.store;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
-import com.fasterxml.jackson.databind.util.StdConverter;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,9 +11,27 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.format.TextFiles;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.configuration.Values;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.deser.std.StdScalarDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.std.StdConvertingSerializer;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * Reads and writes the JSON documents of run directories. Writes are atomic: a temporary file is
@@ -39,7 +40,7 @@ import org.ordeal.model.failure.UsageException;
 public final class Documents {
 
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
+      StableJson.mapper()
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -48,16 +49,15 @@ public final class Documents {
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .addModule(
               new SimpleModule()
-                  .addSerializer(Duration.class, new StdDelegatingSerializer(new ToMillis()))
+                  .addSerializer(Duration.class, new StdConvertingSerializer(new ToMillis()))
                   .addDeserializer(Duration.class, new FromMillis()))
           .build();
 
   /** For files that people write, in which an unknown field or a fraction is a mistake. */
   private static final ObjectReader STRICT =
       JSON.reader()
-          .with(
-              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-              DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .with(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
           .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
 
   private Documents() {}
@@ -66,8 +66,8 @@ public final class Documents {
   public static String text(Object document) {
     try {
       return JSON.writeValueAsString(document);
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
+    } catch (JacksonException impossible) {
+      throw new UncheckedIOException(StableJson.checked(impossible));
     }
   }
 
@@ -80,7 +80,7 @@ public final class Documents {
   public static <T> T strict(String source, JsonNode document, Class<T> type) {
     try {
       return DocumentErrors.requireComplete(STRICT.treeToValue(document, type));
-    } catch (JsonProcessingException | IllegalArgumentException wrong) {
+    } catch (JacksonException | IllegalArgumentException wrong) {
       throw new UsageException("%s: %s".formatted(source, DocumentErrors.describe(wrong)), wrong);
     }
   }
@@ -89,7 +89,7 @@ public final class Documents {
   public static <T> T strict(String source, String text, Class<T> type) {
     try {
       return strict(source, JSON.readTree(text), type);
-    } catch (JsonProcessingException wrong) {
+    } catch (JacksonException wrong) {
       throw new UsageException("%s: %s".formatted(source, DocumentErrors.describe(wrong)), wrong);
     }
   }
@@ -159,11 +159,15 @@ public final class Documents {
 
   /** Converts a part of a document, or throws {@link IllegalArgumentException}. */
   static <T> T convert(JsonNode part, Class<T> type) {
-    return JSON.convertValue(part, type);
+    try {
+      return JSON.convertValue(part, type);
+    } catch (JacksonException wrong) {
+      throw new IllegalArgumentException(wrong.getMessage(), wrong);
+    }
   }
 
   private interface DocumentParser<T> {
-    @Nullable T parse(byte[] bytes) throws IOException;
+    @Nullable T parse(byte[] bytes);
   }
 
   private static <T> T read(Path file, DocumentParser<T> parser) {
@@ -178,7 +182,7 @@ public final class Documents {
           "%s is corrupt: %s".formatted(file, incomplete.getMessage()), incomplete);
     } catch (NoSuchFileException missing) {
       throw new UsageException("There is no %s.".formatted(file), missing);
-    } catch (JsonProcessingException corrupt) {
+    } catch (JacksonException corrupt) {
       int line = corrupt.getLocation() == null ? 0 : corrupt.getLocation().getLineNr();
       String place = line > 0 ? file + ":" + line : file.toString();
       throw new UsageException(
@@ -203,14 +207,14 @@ public final class Documents {
     }
 
     @Override
-    public Duration deserialize(JsonParser in, DeserializationContext context) throws IOException {
-      if (!in.hasToken(JsonToken.VALUE_STRING) || in.getText().matches("\\d+")) {
+    public Duration deserialize(JsonParser in, DeserializationContext context) {
+      if (!in.hasToken(JsonToken.VALUE_STRING) || in.getString().matches("\\d+")) {
         return Duration.ofMillis(context.readValue(in, Long.class));
       }
       try {
-        return Values.duration(in.getText());
+        return Values.duration(in.getString());
       } catch (UsageException wrong) {
-        throw JsonMappingException.from(in, wrong.getMessage(), wrong);
+        throw DatabindException.from(in, wrong.getMessage(), wrong);
       }
     }
   }

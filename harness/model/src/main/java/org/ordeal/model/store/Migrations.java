@@ -1,8 +1,5 @@
 package org.ordeal.model.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +15,9 @@ import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the documents of an older {@link RunFormat} to the current format while they are loaded.
@@ -88,7 +88,7 @@ final class Migrations {
     preconditions(run);
     if (run.at("/traits/unpromised") instanceof ArrayNode names) {
       for (int i = 0; i < names.size(); i++) {
-        String name = names.get(i).asText();
+        String name = names.get(i).asString("");
         names.set(i, LIMITATIONS.getOrDefault(name, name));
       }
     }
@@ -104,9 +104,9 @@ final class Migrations {
         nodes
             .path("reasons")
             .valueStream()
-            .flatMap(reason -> LAST_LOG.matcher(reason.asText()).results())
+            .flatMap(reason -> LAST_LOG.matcher(reason.asString("")).results())
             .forEach(
-                log -> logs.put(log.group(1), logs.path(log.group(1)).asText() + log.group(2)));
+                log -> logs.put(log.group(1), logs.path(log.group(1)).asString("") + log.group(2)));
       }
     }
   }
@@ -128,7 +128,7 @@ final class Migrations {
   private static GuaranteeStatus flushMode(ObjectNode results) {
     boolean droppedUnsynced =
         objects(results.path("faults")).stream()
-            .filter(fault -> fault.path("took").asBoolean() && fault.hasNonNull("traits"))
+            .filter(fault -> fault.path("took").asBoolean(false) && fault.hasNonNull("traits"))
             .map(fault -> Documents.convert(fault.get("traits"), FaultTraits.class))
             .anyMatch(FaultTraits::dropsUnsynced);
     boolean tested = droppedUnsynced || !results.at("/exposure/times").isEmpty();
@@ -141,7 +141,7 @@ final class Migrations {
     for (ObjectNode anomaly : objects(check.path("anomalies"))) {
       if (anomaly.get("details") instanceof ObjectNode details) {
         LOG_POSITION
-            .matcher(anomaly.path("summary").asText())
+            .matcher(anomaly.path("summary").asString(""))
             .results()
             .mapToLong(position -> Long.parseLong(position.group(1)))
             .min()
@@ -154,18 +154,18 @@ final class Migrations {
     obligations(exploration);
     for (JsonNode note : exploration.path("notes")) {
       // The earliest explorations only noted a broken feature, also if the broker owed it.
-      if (BROKEN_FEATURE.matcher(note.asText()).lookingAt()) {
+      if (BROKEN_FEATURE.matcher(note.asString("")).lookingAt()) {
         exploration.withArrayProperty("doubts").add(note);
-        if (exploration.path("verdict").asText().equals("pass")) {
+        if (exploration.path("verdict").asString("").equals("pass")) {
           exploration.put("verdict", "unknown").set("reason", note);
         }
       }
     }
     if (exploration.get("doubts") instanceof ArrayNode gaps) {
       for (int i = 0; i < gaps.size(); i++) {
-        if (gaps.get(i).isTextual()) {
+        if (gaps.get(i).isString()) {
           var kind = InconclusiveReason.Kind.UNDECIDED_CHECK;
-          gaps.set(i, Documents.tree(new InconclusiveReason(kind, gaps.get(i).asText())));
+          gaps.set(i, Documents.tree(new InconclusiveReason(kind, gaps.get(i).asString(""))));
         }
       }
     }
@@ -193,7 +193,7 @@ final class Migrations {
 
   /** Replaces one value of a field, at any depth. */
   private static void replace(JsonNode node, String field, String older, String current) {
-    if (node instanceof ObjectNode object && object.path(field).asText().equals(older)) {
+    if (node instanceof ObjectNode object && object.path(field).asString("").equals(older)) {
       object.put(field, current);
     }
     node.forEach(child -> replace(child, field, older, current));

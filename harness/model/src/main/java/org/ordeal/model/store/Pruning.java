@@ -1,6 +1,5 @@
 package org.ordeal.model.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A finished run, exploration or comparison of a store, and what pruning takes of it.
@@ -67,7 +67,7 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
 
   private static Verdict read(Path results) {
     try {
-      String label = Documents.read(results, JsonNode.class).path("verdict").asText();
+      String label = Documents.read(results, JsonNode.class).path("verdict").asString("");
       return Labeled.find(Verdict.values(), label).orElse(Verdict.FAIL);
     } catch (UsageException corrupt) {
       return Verdict.FAIL;

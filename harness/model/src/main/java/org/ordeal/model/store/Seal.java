@@ -1,6 +1,5 @@
 package org.ordeal.model.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code seal.json}: the last file that a try writes, be it a run, an exploration of crash images
@@ -71,7 +71,7 @@ public record Seal(
       return new SealState.Missing();
     }
     try {
-      RunFormat.requireKnown(file, Documents.read(file, JsonNode.class).path("format").asInt());
+      RunFormat.requireKnown(file, Documents.read(file, JsonNode.class).path("format").asInt(0));
       SealFile stored = Documents.read(file, SealFile.class);
       Seal seal = stored.seal();
       if (!stored.digest().equals(seal.digest())) {

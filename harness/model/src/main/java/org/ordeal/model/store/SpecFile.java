@@ -1,6 +1,5 @@
 package org.ordeal.model.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.model.configuration.Secrets;
@@ -9,6 +8,7 @@ import org.ordeal.model.run.ProgramSpec;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A {@link RunSpec} as a JSON file, described by {@code docs/schemas/spec.schema.json}. Ordeal
@@ -76,8 +76,8 @@ public final class SpecFile {
     }
     merge(all, document);
     all.remove("$schema");
-    if (all.at("/load/workload").isTextual()) {
-      all.withObject("/load").put("workload", workloadName(all.at("/load/workload").asText()));
+    if (all.at("/load/workload").isString()) {
+      all.withObject("/load").put("workload", workloadName(all.at("/load/workload").asString("")));
     }
     return all;
   }

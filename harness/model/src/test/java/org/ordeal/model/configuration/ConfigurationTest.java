@@ -2,13 +2,14 @@ package org.ordeal.model.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.databind.ObjectMapper;
 
 class ConfigurationTest {
 
@@ -28,7 +29,7 @@ class ConfigurationTest {
 
   @Test
   void shouldSpellItsPartsInJsonAsOnTheCommandLine() throws IOException {
-    ObjectMapper json = new ObjectMapper();
+    ObjectMapper json = StableJson.mapper().build();
 
     assertThat(
             json.writeValueAsString(List.of(Topology.SYNC_MASTER, Flush.ASYNC, Requirement.KEEPS)))

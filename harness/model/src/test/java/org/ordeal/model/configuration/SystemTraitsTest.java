@@ -2,7 +2,6 @@ package org.ordeal.model.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +9,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.databind.ObjectMapper;
 
 class SystemTraitsTest {
 
@@ -44,7 +45,7 @@ class SystemTraitsTest {
 
   @Test
   void shouldComeBackFromJson() throws IOException {
-    ObjectMapper json = new ObjectMapper();
+    ObjectMapper json = StableJson.mapper().build();
     for (SystemTraits traits : List.of(APACHE, UNDECLARED, SystemTraits.reference("Ours"))) {
       assertThat(json.readValue(json.writeValueAsString(traits), SystemTraits.class))
           .isEqualTo(traits);

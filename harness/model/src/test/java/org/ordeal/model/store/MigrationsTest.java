@@ -3,7 +3,6 @@ package org.ordeal.model.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Results;
 import org.ordeal.model.failure.UsageException;
+import tools.jackson.databind.JsonNode;
 
 /** Each step on a fragment. {@code StoredFormatsTest} opens whole directories of each release. */
 class MigrationsTest {

@@ -3,7 +3,6 @@ package org.ordeal.model.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.SampleRuns;
+import tools.jackson.databind.JsonNode;
 
 class RunDirectoryTest {
 
@@ -87,7 +87,7 @@ class RunDirectoryTest {
                     "seed",
                     "promise",
                     "startedAt")
-                .map(name -> document.path(name).asText()))
+                .map(name -> document.path(name).asString()))
         .containsExactly(
             "log",
             "rocketmq:5.5.0",

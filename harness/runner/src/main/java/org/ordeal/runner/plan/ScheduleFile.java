@@ -1,6 +1,5 @@
 package org.ordeal.runner.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.model.store.Documents;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads schedule files: those that list {@code faults} by time, as {@code executed.json} does, and

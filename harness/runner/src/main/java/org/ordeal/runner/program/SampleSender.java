@@ -2,7 +2,6 @@ package org.ordeal.runner.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,17 +17,22 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ProgramSpec.ServiceSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A driver that sends a file of messages again and again, 10 a second, each until it is
  * acknowledged. A pass goes to one queue, and has a new number for {@code {n}}.
  */
 public final class SampleSender {
+  private static final ObjectMapper JSON = StableJson.mapper().build();
+
   private record SampleLine(
       String topic, @Nullable String tag, @Nullable String key, JsonNode body) {}
 
@@ -50,7 +54,8 @@ public final class SampleSender {
         String json = line.replace("{n}", Long.toString(pass));
         SampleLine one = Documents.strict(file + ", sample " + number, json, SampleLine.class);
         String key = Objects.requireNonNullElse(one.key, "sample-" + pass + "-" + number);
-        String body = one.body.isTextual() ? one.body.asText() : one.body.toString();
+        String body =
+            one.body.isString() ? one.body.asString("") : JSON.writeValueAsString(one.body);
         messages.add(new Message(one.topic, one.tag, key, body.getBytes(UTF_8)));
       }
     } catch (IOException unreadable) {

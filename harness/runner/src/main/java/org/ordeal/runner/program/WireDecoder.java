@@ -3,7 +3,6 @@ package org.ordeal.runner.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -51,6 +50,7 @@ import org.ordeal.verdict.program.WireEvent.WireCopy;
 import org.ordeal.verdict.program.WireEvent.WireMessage;
 import org.ordeal.verdict.program.WireEvent.WireSource;
 import org.ordeal.workloads.control.Layout;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Turns the commands on one connection of a user's program into {@link WireEvent}s. Keeps the
@@ -166,11 +166,12 @@ final class WireDecoder implements LinkTap {
           events.accept(new AckSeen(now, group, receipt(request, group)));
       case RequestCode.BATCH_ACK_MESSAGE -> {
         for (JsonNode ack : request.json().path("acks")) {
-          String queue = queue(ack.path("t").asText(), ack.path("q").asLong());
-          BitSet.valueOf(Base64.getDecoder().decode(ack.path("b").asText())).stream()
+          String queue = queue(ack.path("t").asString(""), ack.path("q").asLong(0));
+          BitSet.valueOf(Base64.getDecoder().decode(ack.path("b").asString(""))).stream()
               .mapToObj(
-                  bit -> receipt(queue, ack.path("r").asInt() > 0, ack.path("so").asLong() + bit))
-              .forEach(handle -> events.accept(new AckSeen(now, ack.path("c").asText(), handle)));
+                  bit -> receipt(queue, ack.path("r").asInt(0) > 0, ack.path("so").asLong(0) + bit))
+              .forEach(
+                  handle -> events.accept(new AckSeen(now, ack.path("c").asString(""), handle)));
         }
       }
       case RequestCode.CHANGE_MESSAGE_INVISIBLETIME ->
@@ -344,19 +345,20 @@ final class WireDecoder implements LinkTap {
           .forEach(
               one ->
                   filters.put(
-                      one.path("topic").asText(),
+                      one.path("topic").asString(""),
                       filter(
-                          one.path("expressionType").asText(), one.path("subString").asText(""))));
+                          one.path("expressionType").asString(""),
+                          one.path("subString").asString(""))));
       filters.keySet().removeIf(topic -> !MasterQueues.isUserTopic(topic));
-      String group = member.path("groupName").asText();
+      String group = member.path("groupName").asString("");
       if (!filters.isEmpty() && MasterQueues.isUserGroup(group)) {
         events.accept(
             new MemberSeen(
                 now,
                 source,
                 group,
-                body.path("clientID").asText(),
-                member.path("messageModel").asText().matches("(?i)broadcasting|0"),
+                body.path("clientID").asString(""),
+                member.path("messageModel").asString("").matches("(?i)broadcasting|0"),
                 filters));
       }
     }

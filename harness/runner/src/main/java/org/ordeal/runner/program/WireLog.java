@@ -1,8 +1,5 @@
 package org.ordeal.runner.program;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SequenceWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.verdict.program.WireEvent;
 import org.ordeal.verdict.program.WireEvent.AckSeen;
 import org.ordeal.verdict.program.WireEvent.CommitSeen;
@@ -26,6 +24,9 @@ import org.ordeal.verdict.program.WireEvent.SendSeen;
 import org.ordeal.verdict.program.WireEvent.SendStored;
 import org.ordeal.verdict.program.WireEvent.TrafficUnread;
 import org.ordeal.verdict.program.WireEvent.WireSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.SequenceWriter;
+import tools.jackson.databind.SerializationFeature;
 
 /** The writing end of {@link WireEvent#FILE}. Thread-safe. */
 final class WireLog implements Closeable {
@@ -62,12 +63,17 @@ final class WireLog implements Closeable {
   private long entries;
 
   WireLog(Path directory) throws IOException {
-    lines =
-        new ObjectMapper()
-            .writerFor(WireEvent.class)
-            .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
-            .withRootValueSeparator("\n")
-            .writeValues(Files.createDirectories(directory).resolve(WireEvent.FILE).toFile());
+    try {
+      lines =
+          StableJson.mapper()
+              .build()
+              .writerFor(WireEvent.class)
+              .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+              .withRootValueSeparator("\n")
+              .writeValues(Files.createDirectories(directory).resolve(WireEvent.FILE).toFile());
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
   }
 
   private void count(WireEvent event) {
@@ -133,14 +139,18 @@ final class WireLog implements Closeable {
         lines.write(event);
         events++;
       }
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       gaps.add("The program's traffic could not be recorded: %s.".formatted(e.getMessage()));
     }
   }
 
   /** Writes all events into the file, and returns their number. */
   synchronized long flush() throws IOException {
-    lines.flush();
+    try {
+      lines.flush();
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
+    }
     return events;
   }
 
@@ -149,7 +159,7 @@ final class WireLog implements Closeable {
     entries = MAX_ENTRIES;
     try {
       lines.close();
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       // Every event that a reading counts was flushed before.
     }
   }

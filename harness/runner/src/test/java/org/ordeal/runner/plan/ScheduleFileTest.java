@@ -3,7 +3,6 @@ package org.ordeal.runner.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.store.Documents;
+import tools.jackson.databind.JsonNode;
 
 /** Schedule files that have rounds of steps. */
 class ScheduleFileTest {

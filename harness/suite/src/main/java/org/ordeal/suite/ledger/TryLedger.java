@@ -1,6 +1,5 @@
 package org.ordeal.suite.ledger;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
@@ -14,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * {@code ledger.jsonl}: the append-only list of the tries of a store. It knows of a try whose
@@ -40,6 +42,8 @@ public record TryLedger(Path directory) {
 
   /** A process can hold only one lock on a file, so its threads take turns. */
   private static final Object APPENDING = new Object();
+
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   private record LedgerLine(int format, String sha256, JsonNode entry) {}
 
@@ -100,7 +104,7 @@ public record TryLedger(Path directory) {
    */
   public void append(TryEntry entry) {
     JsonNode tree = Documents.tree(entry);
-    String line = Documents.tree(new LedgerLine(FORMAT, checksum(tree), tree)) + "\n";
+    String line = JSON.writeValueAsString(new LedgerLine(FORMAT, checksum(tree), tree)) + "\n";
     synchronized (APPENDING) {
       // A thread that Ctrl-C has interrupted can take no lock.
       boolean interrupted = Thread.interrupted();
@@ -138,7 +142,7 @@ public record TryLedger(Path directory) {
   }
 
   private static String checksum(JsonNode entry) {
-    return Documents.digest(entry.toString());
+    return Documents.digest(JSON.writeValueAsString(entry));
   }
 
   /**
@@ -174,13 +178,13 @@ public record TryLedger(Path directory) {
     } catch (UsageException corrupt) {
       return Optional.empty();
     }
-    if (line.path("format").asInt() > FORMAT) {
+    if (line.path("format").asLong(0) > FORMAT) {
       throw new UsageException(
           "%s has format %d, and this release of Ordeal reads formats up to %d. Use the release that wrote it, or a later one."
-              .formatted(file(), line.path("format").asInt(), FORMAT));
+              .formatted(file(), line.path("format").asLong(0), FORMAT));
     }
     return Optional.of(line.path("entry"))
-        .filter(entry -> checksum(entry).equals(line.path("sha256").asText()))
+        .filter(entry -> checksum(entry).equals(line.path("sha256").asString("")))
         .map(entry -> Documents.strict(file().toString(), entry, TryEntry.class));
   }
 }

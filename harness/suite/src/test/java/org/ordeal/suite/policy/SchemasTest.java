@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -23,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
@@ -31,6 +30,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.suite.Testbed;
 import org.ordeal.verdict.Judge;
+import tools.jackson.databind.JsonNode;
 
 /** The published schemas agree with the parsers, and with files that Ordeal writes. */
 class SchemasTest {
@@ -60,7 +60,7 @@ class SchemasTest {
 
   @Test
   void shouldHaveTheKeysOfThePolicyParser() throws IOException {
-    JsonNode policy = new ObjectMapper().readTree(schema("policy")).get("properties");
+    JsonNode policy = StableJson.mapper().build().readTree(schema("policy")).get("properties");
     Map.of(
             "guarantees",
             GuaranteeRule.KEYS,

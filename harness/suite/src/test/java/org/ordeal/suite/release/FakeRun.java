@@ -1,6 +1,5 @@
 package org.ordeal.suite.release;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +47,7 @@ import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -65,6 +65,7 @@ import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.suite.trial.JudgedRun;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A run directory to be written: a passing run of {@code durability} on {@code dledger} with
@@ -389,7 +390,7 @@ final class FakeRun {
     try (Stream<Path> runs = Files.list(Files.createDirectories(store))) {
       run = Files.createDirectory(store.resolve("run%04d".formatted(runs.count())));
     }
-    ObjectMapper json = new ObjectMapper();
+    ObjectMapper json = StableJson.mapper().build();
     new RunDirectory(run).write(info());
     json.writeValue(run.resolve("results.json").toFile(), results());
     RunEvidence evidence = RunEvidence.of(List.of(), inconclusive);

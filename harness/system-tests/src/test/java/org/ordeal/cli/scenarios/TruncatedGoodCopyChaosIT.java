@@ -3,9 +3,6 @@ package org.ordeal.cli.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -18,8 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.history.Results;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
 
 /**
  * Two of three DLedger nodes lose power while the third is paused; they elect each other and
@@ -72,13 +72,13 @@ class TruncatedGoodCopyChaosIT {
   private static long unserved(Path history) throws IOException {
     Set<String> values = new HashSet<>();
     try (MappingIterator<JsonNode> events =
-        new ObjectMapper().readerFor(JsonNode.class).readValues(history.toFile())) {
+        StableJson.mapper().build().readerFor(JsonNode.class).readValues(history.toFile())) {
       events.forEachRemaining(
           event -> {
             JsonNode value = event.path("value");
-            switch (event.path("type").asText() + " " + event.path("f").asText()) {
-              case "ok send" -> values.add(value.path(1).asText());
-              case "ok drain" -> value.forEach(pair -> values.remove(pair.path(1).asText()));
+            switch (event.path("type").asString() + " " + event.path("f").asString()) {
+              case "ok send" -> values.add(value.path(1).asString());
+              case "ok drain" -> value.forEach(pair -> values.remove(pair.path(1).asString()));
               default -> {}
             }
           });

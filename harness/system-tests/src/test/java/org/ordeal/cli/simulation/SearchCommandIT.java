@@ -2,7 +2,6 @@ package org.ordeal.cli.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.ordeal.cli.CommandRun;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
+import tools.jackson.databind.JsonNode;
 
 /** Whole searches, and the faults that only a search draws, on the simulated reference broker. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The simulation needs Linux.")
@@ -95,7 +95,7 @@ class SearchCommandIT {
     List<Long> sends =
         Files.readAllLines(trial.run().history()).stream()
             .map(line -> Documents.strict("history", line, JsonNode.class))
-            .filter(event -> event.path("f").asText().equals("send"))
+            .filter(event -> event.path("f").asString().equals("send"))
             .map(event -> event.path("time").asLong())
             .toList();
     assertThat(sends)

@@ -1,6 +1,5 @@
 package org.ordeal.verdict.file;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +9,8 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.StableJson;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The answer on one history file, with its renderings.
@@ -19,7 +20,7 @@ import org.ordeal.history.Verdict;
  */
 public record FileCheck(String file, String model, List<CheckResult> results) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   public FileCheck {
     results = List.copyOf(results);
@@ -73,7 +74,7 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
     if (truncated != null) {
       json.put("truncated", truncated);
     }
-    return JSON.valueToTree(json).toString();
+    return JSON.writeValueAsString(json);
   }
 
   private static Map<String, Object> counterexample(Anomaly anomaly) {

@@ -1,7 +1,5 @@
 package org.ordeal.verdict.findings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +16,8 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.verdict.guarantee.FaultImpact;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The one list of known defects. Thread-safe. */
 public final class KnownDefects {

@@ -1,6 +1,5 @@
 package org.ordeal.verdict.program;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Labeled;
+import org.ordeal.history.text.StableJson;
 
 /**
  * The effect of one round on a user's program. Immutable.
@@ -68,7 +68,7 @@ public record ProgramResult(
   public static Optional<ProgramResult> in(Results round) {
     return Optional.ofNullable(round.checks().get(CHECK))
         .map(check -> check.details().get(CHECK))
-        .map(data -> new ObjectMapper().convertValue(data, ProgramResult.class));
+        .map(data -> StableJson.mapper().build().convertValue(data, ProgramResult.class));
   }
 
   /** Returns the result of the check that has found these anomalies, before any ruling. */
@@ -76,7 +76,7 @@ public record ProgramResult(
     Verdict verdict = Verdict.of(!found.isEmpty(), !unknown.isEmpty());
     String reason = String.join(" ", verdict == Verdict.UNKNOWN ? unknown : lines());
     long count = flows.stream().mapToLong(MessageFlow::acknowledged).sum();
-    var details = Map.of(CHECK, new ObjectMapper().convertValue(this, Object.class));
+    var details = Map.of(CHECK, StableJson.mapper().build().convertValue(this, Object.class));
     return new CheckResult(CHECK, verdict, reason, count, 0, Map.of(), List.of(), details)
         .withFound(found)
         .withInconclusive(unknown.isEmpty() ? null : String.join(" ", unknown));

@@ -1,11 +1,9 @@
 package org.ordeal.verdict.program;
 
-import static com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static tools.jackson.databind.DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,8 +12,12 @@ import java.util.Map;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.history.typed.Op.OffsetRange;
 import org.ordeal.model.store.RunFormat;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One thing that a user's program was seen to do: a line of {@link #FILE}. A request counts when
@@ -37,8 +39,11 @@ public sealed interface WireEvent {
    */
   static List<WireEvent> read(Path directory, long count) throws IOException {
     List<WireEvent> events = new ArrayList<>();
-    ObjectMapper json = new ObjectMapper().disable(FAIL_ON_UNKNOWN_PROPERTIES);
-    json.registerSubtypes(WireEvent.class.getPermittedSubclasses());
+    ObjectMapper json =
+        StableJson.mapper()
+            .disable(FAIL_ON_UNKNOWN_PROPERTIES)
+            .registerSubtypes(WireEvent.class.getPermittedSubclasses())
+            .build();
     var migration = RunFormat.trafficMigration(directory.resolve(".."));
     try (var lines =
         json.readerFor(ObjectNode.class).<ObjectNode>readValues(directory.resolve(FILE).toFile())) {
@@ -51,6 +56,8 @@ public sealed interface WireEvent {
         migration.ifPresent(step -> step.accept(line));
         events.add(json.treeToValue(line, WireEvent.class));
       }
+    } catch (JacksonException e) {
+      throw StableJson.checked(e);
     }
     return events;
   }

@@ -3,8 +3,6 @@ package org.ordeal.verdict.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +24,9 @@ import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.IndependentHistory;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.verdict.file.CheckRequest.CheckEngine;
+import tools.jackson.databind.JsonNode;
 
 class CheckRequestTest {
 
@@ -75,8 +75,8 @@ class CheckRequestTest {
             .run(answers::add, Assertions::fail);
     assertThat(worst).isEqualTo(Verdict.FAIL);
     assertThat(answers).extracting(FileCheck::verdict).containsExactly(Verdict.PASS, Verdict.FAIL);
-    JsonNode json = new ObjectMapper().readTree(answers.get(1).json());
-    assertThat(json.get("verdict").asText()).isEqualTo("fail");
+    JsonNode json = StableJson.mapper().build().readTree(answers.get(1).json());
+    assertThat(json.get("verdict").asString()).isEqualTo("fail");
     assertThat(json.get("operations").asInt()).isEqualTo(5);
     assertThat(json.get("witness")).isNotEmpty();
     assertThat(json.get("counterexample").get("bars")).isNotEmpty();

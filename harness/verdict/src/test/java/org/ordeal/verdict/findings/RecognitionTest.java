@@ -3,7 +3,6 @@ package org.ordeal.verdict.findings;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +41,7 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Recognises the excerpts of real runs in {@code src/test/findings}. */
 class RecognitionTest {

@@ -3,9 +3,6 @@ package org.ordeal.verdict.findings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +23,15 @@ import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.HistoryWriter;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Sighting;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Real runs of known defects, and the same runs with the symptom but not the cause. */
 class SameCauseTest {
@@ -358,7 +358,7 @@ class SameCauseTest {
   void shouldLetNoFollowerDropARetry() throws IOException {
     FileTree.copy(Path.of("src/test/signatures/late-retries"), directory);
     Path file = directory.resolve("evidence.json");
-    JsonNode evidence = new ObjectMapper().readTree(file.toFile());
+    JsonNode evidence = StableJson.mapper().build().readTree(file.toFile());
     ObjectNode traces = (ObjectNode) evidence.findValue("traces");
     traces.set("n1", traces.remove("n0"));
     Files.writeString(file, evidence.toString());

@@ -2,8 +2,6 @@ package org.ordeal.verdict.sabotage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
@@ -36,11 +34,14 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.StableJson;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.verdict.findings.Recognizer;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stored real runs pass, and none passes once it is damaged. {@code record.sh}, beside the runs,
@@ -73,7 +74,7 @@ class SabotageTest {
           Sabotage.BRING_A_NAME_BACK,
           Set.of("vanished-topic", "deleted-group"));
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = StableJson.mapper().build();
 
   /**
    * A stored run.

@@ -71,7 +71,8 @@ public enum RocketmqPolicy implements LoadPolicy {
           "org/reflections/",
           "org/rocksdb/",
           "org/slf4j/",
-          "org/yaml/");
+          "org/yaml/",
+          "tools/jackson/");
 
   private static final String SHADED_LOGGING = "org/apache/rocketmq/logging/";
 
