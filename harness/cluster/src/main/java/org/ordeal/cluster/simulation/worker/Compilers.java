@@ -22,8 +22,11 @@ enum Compilers {
           "-XX:Tier4InvocationThreshold=8000",
           "-XX:CICompilerCount=2"));
 
-  /** By then, the quick code has lost about as much as a change to the thorough one costs. */
-  private static final Duration LONG_WORK = Duration.ofMinutes(2);
+  /**
+   * By then, the quick code has lost about as much as a change to the thorough one costs. That is
+   * about a minute for each build, and a comparison has two builds.
+   */
+  private static final Duration LONG_WORK = Duration.ofMinutes(4);
 
   final ImmutableList<String> options;
 
