@@ -1,5 +1,7 @@
 package org.ordeal.explore;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
@@ -51,10 +53,12 @@ class BaselineComparisonTest {
     assertThat(turns)
         .containsOnlyKeys(0, 1, 2)
         .containsEntry(0, new Turns(List.of(), List.of(true)));
-    assertThat(turns.get(1).own()).hasSize(BaselineComparison.OWN_TURNS).containsOnly(true);
-    assertThat(turns.get(1).baseline())
-        .hasSize(BaselineComparison.BASELINE_TURNS)
-        .containsOnly(false);
+    assertThat(turns)
+        .containsEntry(
+            1,
+            new Turns(
+                nCopies(BaselineComparison.OWN_TURNS, true),
+                nCopies(BaselineComparison.BASELINE_TURNS, false)));
   }
 
   @ParameterizedTest
@@ -62,7 +66,9 @@ class BaselineComparisonTest {
   void shouldEndWhenTheBaselineFailsTooOrCannotShowTheFailure(String baseline, int starts)
       throws InterruptedException {
     Turns turns =
-        BaselineComparison.compare(List.of(NO_TIMER), always(NO_TIMER), build(baseline)).get(0);
+        getOnlyElement(
+            BaselineComparison.compare(List.of(NO_TIMER), always(NO_TIMER), build(baseline))
+                .values());
 
     assertThat(turns.baseline()).hasSize(starts).endsWith(true);
   }

@@ -42,8 +42,8 @@ public final class StableJson {
    * A failure of the stream is returned as the stream has thrown it.
    */
   public static IOException checked(JacksonException failure) {
-    return failure instanceof JacksonIOException stream
-        ? stream.getCause()
+    return failure instanceof JacksonIOException && failure.getCause() instanceof IOException stream
+        ? stream
         : new IOException(failure.getMessage(), failure);
   }
 }

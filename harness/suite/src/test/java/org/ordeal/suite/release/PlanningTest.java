@@ -231,9 +231,10 @@ class PlanningTest {
         """
         guarantees: [{faults: [kill]}]
         accept: [{fault: kill, anomaly: lost, reason: ticket 12, until: %s}]
-        """;
+        """
+            .formatted(until);
 
-    assertThat(GateSetup.of(policy.formatted(until)).gate(store).preview(new Lines().testbed()))
+    assertThat(GateSetup.of(policy).gate(store).preview(new Lines().testbed()))
         .contains("%s %s: lost under kill (ticket 12)".formatted(words, until));
   }
 
