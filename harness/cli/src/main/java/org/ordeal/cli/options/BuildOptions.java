@@ -12,7 +12,7 @@ public class BuildOptions {
       defaultValue = "reference",
       description =
           "System under test: reference, a version of Apache RocketMQ such as 5.5.0, dist:DIR, image:REF, exec:COMMAND. Default:"
-              + " the release that your files name, or else the newest; without files, ${DEFAULT-VALUE}.")
+              + " ${DEFAULT-VALUE}; with files, their release or the newest.")
   public String system;
 
   @Option(

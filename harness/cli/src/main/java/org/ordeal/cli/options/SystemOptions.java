@@ -23,7 +23,7 @@ public final class SystemOptions extends BuildOptions {
       names = "--flush",
       paramLabel = "MODE",
       description =
-          "sync or async (SYNC_FLUSH, ASYNC_FLUSH). Default: that of your files; without files, ${DEFAULT-VALUE}.")
+          "sync or async (SYNC_FLUSH, ASYNC_FLUSH). Default: that of your files, or else ${DEFAULT-VALUE}.")
   public Flush flush = Flush.SYNC;
 
   /** True if the command keeps Apache's defaults in servers and clients. */
