@@ -1,7 +1,7 @@
 package org.ordeal.explore;
 
-import static com.google.common.collect.Iterables.getOnlyElement;
 import static java.util.Collections.nCopies;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
@@ -66,9 +66,9 @@ class BaselineComparisonTest {
   void shouldEndWhenTheBaselineFailsTooOrCannotShowTheFailure(String baseline, int starts)
       throws InterruptedException {
     Turns turns =
-        getOnlyElement(
+        requireNonNull(
             BaselineComparison.compare(List.of(NO_TIMER), always(NO_TIMER), build(baseline))
-                .values());
+                .get(0));
 
     assertThat(turns.baseline()).hasSize(starts).endsWith(true);
   }
