@@ -52,6 +52,7 @@ nav:
       - reference/faults.md
       - reference/workloads.md
       - reference/anomalies.md
+      - reference/damages.md
       - reference/changes.md
       - glossary.md
       - troubleshooting.md

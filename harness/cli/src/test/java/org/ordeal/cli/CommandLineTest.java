@@ -188,6 +188,7 @@ class CommandLineTest {
     "runtimes, process",
     "checks, linearizable-log",
     "anomalies lost, Checks",
+    "damages torn-entry, partly zero",
     "faults power-loss, @keep=0.0",
     "cluster inject, kill:master"
   })

@@ -27,7 +27,7 @@ public final class HelpCommand extends Subcommand {
       paramLabel = "TOPIC",
       description =
           "A command, or workloads, faults, targets, systems, topologies, runtimes, checks,"
-              + " anomalies, changes or findings. Add a name for its details.")
+              + " anomalies, damages, changes or findings. Add a name for its details.")
   private List<String> args = List.of();
 
   @Option(names = "--json", description = "Print a topic as one JSON object.")

@@ -20,6 +20,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Schedule.Precondition;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.ScriptStep;
@@ -38,6 +39,7 @@ enum HelpTopic {
   RUNTIMES,
   CHECKS,
   ANOMALIES,
+  DAMAGES,
   CHANGES,
   FINDINGS;
 
@@ -98,6 +100,8 @@ enum HelpTopic {
                           new Item(c.getKey(), c.getValue().description())
                               .with("Anomalies", reportedBy(c.getKey())));
           case ANOMALIES -> Arrays.stream(AnomalyKind.values()).map(HelpTopic::anomaly);
+          case DAMAGES ->
+              Arrays.stream(DamageKind.values()).map(kind -> new Item(kind.label(), kind.meaning));
           case CHANGES -> Arrays.stream(HarnessSetting.values()).map(HelpTopic::change);
           case FINDINGS -> KnownDefects.all().stream().map(HelpTopic::defectItem);
         };
