@@ -60,6 +60,7 @@ public class Testbed {
   private final Map<String, SystemUnderTest> systems = new ConcurrentHashMap<>();
   private final Set<String> started = ConcurrentHashMap.newKeySet();
   private final Map<String, SystemUnderTest> instrumented = new ConcurrentHashMap<>();
+  private final Map<String, Set<String>> watched = new ConcurrentHashMap<>();
   private Progress progress;
   private List<Note> notes = List.of();
   private MachineCapacity capacity = MachineCapacity.SERIAL;
@@ -106,6 +107,11 @@ public class Testbed {
    */
   public void recordCoverage(SystemUnderTest build) {
     instrumented.put(build.name() + build.digest(), build);
+  }
+
+  /** Lets simulated runs of a build record the executed code of some classes, by internal name. */
+  public void watch(String buildDigest, Set<String> classes) {
+    watched.put(buildDigest, Set.copyOf(classes));
   }
 
   /** Returns the copy of a build that records coverage, or else the build itself. */
@@ -259,6 +265,7 @@ public class Testbed {
     return Run.of(
             plan, runtime(spec), name -> unchanged(spec.withSystem(name)), listener, interruption)
         .noting(notes(plan))
+        .watching(watched)
         .twice(
             repeats
                 && spec.cluster().simulated()

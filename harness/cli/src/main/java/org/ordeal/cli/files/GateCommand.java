@@ -204,7 +204,10 @@ public final class GateCommand extends Subcommand {
               .formatted(fuse.reason()));
     }
     changes.ifPresent(
-        lines -> testbed.recordCoverage(lines.instrumented(Machine.cache("coverage"))));
+        lines -> {
+          testbed.recordCoverage(lines.instrumented(Machine.cache("coverage")));
+          testbed.watch(lines.build().digest(), lines.classNames());
+        });
     return output.run(
         gate,
         keepGoing ? Persistence.KEEP_GOING : Persistence.STOP_AT_FAILURE,

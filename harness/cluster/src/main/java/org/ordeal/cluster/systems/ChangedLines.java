@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -31,7 +33,8 @@ import org.ordeal.model.failure.EnvironmentException;
 
 /**
  * The lines of store, broker and controller in which a build of Apache RocketMQ differs from its
- * baseline, and their coverage by JaCoCo. Immutable.
+ * baseline, and their coverage: by JaCoCo on real clusters, and by the {@link ExecutedCode} of
+ * simulated runs. Immutable.
  *
  * <p>Only the changed classes are instrumented, once, into a jar at the front of the class path.
  * With an agent, each start would instrument them again, and could not take them from the {@link
@@ -77,9 +80,8 @@ public final class ChangedLines {
       try (ZipFile zip = new ZipFile(jar.toFile())) {
         for (ZipEntry entry : Collections.list(zip.entries())) {
           if (COMPARED.matcher(jar.getFileName() + "!" + entry).matches()) {
-            String outer = entry.getName().replaceAll("^org/apache/rocketmq/|[$.].*", "");
             classes
-                .computeIfAbsent(outer.replace('/', '.'), _ -> new TreeMap<>())
+                .computeIfAbsent(LineCoverage.outermost(entry.getName()), _ -> new TreeMap<>())
                 .putIfAbsent(entry.getName(), zip.getInputStream(entry).readAllBytes());
           }
         }
@@ -88,6 +90,19 @@ public final class ChangedLines {
       }
     }
     return classes;
+  }
+
+  /** Returns the build that has these lines. */
+  public SystemUnderTest build() {
+    return release;
+  }
+
+  /** Returns the internal names of the classes that a simulated run must watch. */
+  public Set<String> classNames() {
+    return classes.stream()
+        .flatMap(type -> type.files.keySet().stream())
+        .map(file -> file.replaceFirst("\\.class$", ""))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /**
@@ -130,11 +145,13 @@ public final class ChangedLines {
   public LineCoverage coverage(Collection<Path> results) {
     ExecFileLoader records = new ExecFileLoader();
     Map<String, List<Integer>> missed = new TreeMap<>();
+    Set<CodePlace> simulated = new HashSet<>();
     int unrecorded = 0;
     int executed = 0;
     try {
       for (Path result : results) {
-        unrecorded += load(result, records) ? 0 : 1;
+        unrecorded += ExecutedCode.isIn(result) || load(result, records) ? 0 : 1;
+        simulated.addAll(ExecutedCode.of(result));
       }
       for (ChangedClass type : classes) {
         List<IClassCoverage> parts = new ArrayList<>();
@@ -153,7 +170,7 @@ public final class ChangedLines {
     } catch (IOException | UncheckedIOException e) {
       throw new EnvironmentException("Cannot read the recorded coverage: %s.".formatted(e), e);
     }
-    return new LineCoverage(executed, missed, unrecorded);
+    return new LineCoverage(executed, missed, classes.isEmpty() ? 0 : unrecorded).after(simulated);
   }
 
   private static boolean load(Path result, ExecFileLoader records) throws IOException {

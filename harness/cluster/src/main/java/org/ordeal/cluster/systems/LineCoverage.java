@@ -1,8 +1,16 @@
 package org.ordeal.cluster.systems;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,7 +22,50 @@ import java.util.stream.Stream;
  * @param unrecorded the number of results in which no server has recorded coverage
  */
 public record LineCoverage(int executed, Map<String, List<Integer>> missed, int unrecorded) {
-  private int changed() {
+  /** The coverage of a build whose changes are not known. */
+  public static final LineCoverage NONE = new LineCoverage(0, Map.of(), 0);
+
+  /**
+   * Returns the key of {@link #missed} for a class or its file, such as {@code store.CommitLog}.
+   */
+  static String outermost(String type) {
+    return type.replaceAll("^org/apache/rocketmq/|[$.].*", "").replace('/', '.');
+  }
+
+  /** Returns the coverage once a simulated run has passed some places. */
+  public LineCoverage after(Collection<CodePlace> places) {
+    Map<String, List<Integer>> left = new TreeMap<>();
+    missed.forEach((type, lines) -> left.put(type, new ArrayList<>(lines)));
+    Map<String, Set<Integer>> passed =
+        places.stream()
+            .filter(place -> place.line() > 0) // Line 0 stands for all code without numbers.
+            .collect(groupingBy(CodePlace::type, mapping(CodePlace::line, toSet())));
+    passed.forEach(
+        (type, lines) -> left.getOrDefault(outermost(type), new ArrayList<>()).removeAll(lines));
+    return withMissed(left);
+  }
+
+  /** Returns the coverage of the same lines by these results and by others. */
+  public LineCoverage merged(LineCoverage other) {
+    Map<String, List<Integer>> left = new TreeMap<>();
+    missed.forEach(
+        (type, lines) ->
+            left.put(
+                type,
+                lines.stream()
+                    .filter(other.missed.getOrDefault(type, List.of())::contains)
+                    .toList()));
+    return withMissed(left);
+  }
+
+  private LineCoverage withMissed(Map<String, List<Integer>> left) {
+    left.values().removeIf(List::isEmpty);
+    return new LineCoverage(
+        changed() - left.values().stream().mapToInt(List::size).sum(), left, unrecorded);
+  }
+
+  /** Returns the number of changed lines. */
+  public int changed() {
     return executed + missed.values().stream().mapToInt(List::size).sum();
   }
 

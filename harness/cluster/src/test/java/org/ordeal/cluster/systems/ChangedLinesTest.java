@@ -125,6 +125,23 @@ class ChangedLinesTest {
   }
 
   @Test
+  void shouldCountTheLinesOfASimulatedRun(@TempDir Path run) throws IOException {
+    String source = SOURCE.replace("size > limit", "size >= limit").replace("1000", "1001");
+    ChangedLines changes =
+        ChangedLines.of(
+                build(scratch, "store", source, "-g"), build(scratch, "store", SOURCE, "-g"))
+            .orElseThrow();
+    String log = "org/apache/rocketmq/store/Log";
+    ExecutedCode.write(
+        run,
+        List.of(new CodePlace(log + "$1", "run", 4, 1), new CodePlace(log + "ger", "run", 24, 0)));
+
+    assertThat(changes.classNames()).contains(log);
+    assertThat(changes.coverage(List.of(run)))
+        .isEqualTo(new LineCoverage(1, Map.of("store.Log", List.of(24)), 0));
+  }
+
+  @Test
   void shouldCompareOnlyStoreBrokerAndController() throws IOException {
     assertThat(compare("controller", SOURCE.replace("1000", "1"), "-g").missed()).hasSize(1);
     assertThat(compare("client", SOURCE.replace("1000", "1"), "-g").missed()).isEmpty();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +102,7 @@ public final class Run {
   private final RunFacts facts = new RunFacts();
   private long limitNanos;
   private boolean twice;
+  private Map<String, Set<String>> watched = Map.of();
 
   Run(
       RunPlan plan,
@@ -145,6 +147,12 @@ public final class Run {
   /** Sets whether a simulated run is made twice, and is unknown if its histories differ. */
   public Run twice(boolean wanted) {
     twice = wanted;
+    return this;
+  }
+
+  /** Sets the classes whose executed code a simulated run records, by the digest of their build. */
+  public Run watching(Map<String, Set<String>> classes) {
+    watched = Map.copyOf(classes);
     return this;
   }
 
@@ -233,7 +241,7 @@ public final class Run {
   private boolean simulate(RunDirectory run) {
     HostDisk disk = HostDisk.of(run.path());
     try (var _ = disk.watch(clock)) {
-      return new SimulatedRun(plan, context, progress).record(run, facts, twice);
+      return new SimulatedRun(plan, context, watched, progress).record(run, facts, twice);
     } catch (InterruptedException | ClosedByInterruptException ended) {
       facts.addInconclusive(ENDED);
     } catch (IOException | UncheckedIOException ours) {

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.ordeal.cluster.simulation.worker.TrialEnd;
 import org.ordeal.cluster.simulation.worker.TrialOrder;
+import org.ordeal.cluster.simulation.worker.TrialOrder.OrderedBuild;
 import org.ordeal.cluster.simulation.worker.WorkerMain;
 import org.ordeal.cluster.simulation.worker.WorkerPool;
 import org.ordeal.cluster.systems.JavaBuild;
@@ -25,15 +28,18 @@ final class SimulatedRun {
 
   private final RunPlan plan;
   private final List<JavaBuild> builds;
+  private final Map<String, Set<String>> watched;
   private final Progress progress;
   private String refusal = "";
 
-  SimulatedRun(RunPlan plan, RunContext context, Progress progress) {
+  SimulatedRun(
+      RunPlan plan, RunContext context, Map<String, Set<String>> watched, Progress progress) {
     this.plan = plan;
     this.builds =
         Stream.concat(Stream.of(context.system()), Stream.ofNullable(context.upgrade()))
             .map(system -> JavaBuild.of(system).orElseThrow())
             .toList();
+    this.watched = watched;
     this.progress = progress;
   }
 
@@ -95,11 +101,15 @@ final class SimulatedRun {
             new TrialOrder(
                 plan.request().seed(),
                 run.path().toAbsolutePath().toString(),
-                builds.stream().map(JavaBuild::classPath).toList(),
-                builds.stream().map(JavaBuild::digest).toList(),
+                builds.stream().map(this::ordered).toList(),
                 SimulatedDriver.class.getName(),
                 Documents.text(request)),
             listener);
+  }
+
+  private OrderedBuild ordered(JavaBuild build) {
+    return new OrderedBuild(
+        build.classPath(), build.digest(), watched.getOrDefault(build.digest(), Set.of()));
   }
 
   private void receive(String kind, String text) {

@@ -286,9 +286,7 @@ public final class GateReport {
                     .map(one -> "%s (%s)".formatted(one.getKey(), RowText.tries(one.getValue())))),
             list("Baseline", answers.stream().flatMap(one -> baseline(one.gate()))),
             list("Other builds, left out", leftOut.stream().map(ReleaseGate::describe)),
-            list(
-                "Coverage by real clusters",
-                Stream.ofNullable(coverage).flatMap(LineCoverage::describe)),
+            list("Coverage", Stream.ofNullable(coverage).flatMap(LineCoverage::describe)),
             new SummarySection("Not tested", SectionStyle.NOT_TESTED, untested()),
             new SummarySection("Tools", SectionStyle.LIST, tools()));
     List<String> knossos =

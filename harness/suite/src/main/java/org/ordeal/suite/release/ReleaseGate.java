@@ -261,11 +261,11 @@ public final class ReleaseGate {
   /** Leaves out the coverage, which takes seconds, unless the report is the last one. */
   GateReport report(boolean last) {
     List<BuildAnswer> answers = builds.stream().map(this::answer).toList();
-    List<Path> real =
+    List<Path> complete =
         builds.stream()
             .filter(one -> one.build.system().equals(request.system()))
             .flatMap(one -> one.tries(BuildRole.CANDIDATE).stream())
-            .filter(one -> one.state() == TryState.COMPLETE && one.history().isEmpty())
+            .filter(one -> one.state() == TryState.COMPLETE)
             .map(one -> Path.of(one.id().directory()))
             .toList();
     List<BuildName> leftOut =
@@ -279,7 +279,8 @@ public final class ReleaseGate {
                                     || (one.baseline != null
                                         && one.baseline.name().digest().equals(other.digest()))))
             .toList();
-    return new GateReport(request, answers, leftOut, remarks, last ? coverage.apply(real) : null);
+    return new GateReport(
+        request, answers, leftOut, remarks, last ? coverage.apply(complete) : null);
   }
 
   /** The decision on one build, and the checks of its figures by rule. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +43,7 @@ class SimulationModelIT {
         new TrialOrder(
             1,
             directory.toString(),
-            List.of(build.classPath()),
-            List.of(build.digest()),
+            List.of(new TrialOrder.OrderedBuild(build.classPath(), build.digest(), Set.of())),
             ConformanceDriver.class.getName(),
             request);
     Map<String, String> outcomes = new TreeMap<>();

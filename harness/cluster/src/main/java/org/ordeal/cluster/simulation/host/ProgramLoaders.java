@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.simulation.load.LoadPolicy;
 import org.ordeal.simulation.load.RewritingLoader;
 
 /**
@@ -18,7 +19,7 @@ public final class ProgramLoaders {
   private ProgramLoaders() {}
 
   /** Prepares the loader of a class path before a trial, unless there is one. */
-  public static ClassLoader prepare(List<Path> classPath, RocketmqPolicy policy) {
+  public static ClassLoader prepare(List<Path> classPath, LoadPolicy policy) {
     ClassLoader loader = LOADERS.get(classPath);
     if (loader == null) {
       loader = new RewritingLoader(classPath, policy, parentOf(classPath));

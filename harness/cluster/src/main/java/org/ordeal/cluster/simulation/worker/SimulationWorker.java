@@ -23,6 +23,7 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.simulation.host.RocksDbHandles;
+import org.ordeal.cluster.simulation.worker.TrialOrder.OrderedBuild;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.simulation.patch.JdkPatch;
 
@@ -80,7 +81,7 @@ final class SimulationWorker {
   private final Process process;
   private final ObjectOutputStream orders;
   private final BufferedReader events;
-  private final Map<List<String>, String> digestsByBuild = new HashMap<>();
+  private final Map<List<String>, OrderedBuild> loadedBuilds = new HashMap<>();
   private final Compilers compilers;
 
   SimulationWorker(JdkPatch patch, Compilers compilers, List<String> moreOptions)
@@ -115,10 +116,10 @@ final class SimulationWorker {
 
   /** Returns whether it can run an order: it loads no build twice, and adds no second RocksDB. */
   boolean accepts(TrialOrder order) {
-    Map<List<String>, String> all = new HashMap<>(digestsByBuild);
-    for (int i = 0; i < order.builds().size(); i++) {
-      String loaded = all.put(order.builds().get(i), order.buildDigests().get(i));
-      if (loaded != null && !loaded.equals(order.buildDigests().get(i))) {
+    Map<List<String>, OrderedBuild> all = new HashMap<>(loadedBuilds);
+    for (OrderedBuild build : order.builds()) {
+      OrderedBuild loaded = all.put(build.classPath(), build);
+      if (loaded != null && !loaded.equals(build)) {
         return false;
       }
     }
@@ -131,7 +132,7 @@ final class SimulationWorker {
     return process.isAlive()
         && residentKib() < MAX_RESIDENT_KIB
         && all.size() <= MAX_BUILDS
-        && (rocksDbs <= 1 || all.size() == digestsByBuild.size());
+        && (rocksDbs <= 1 || all.size() == loadedBuilds.size());
   }
 
   private long residentKib() {
@@ -155,10 +156,7 @@ final class SimulationWorker {
 
   /** Runs a trial, and passes its events on. After an exception or a broken trial, end it. */
   TrialEnd run(TrialOrder order, BiConsumer<String, String> listener) throws InterruptedException {
-
-    for (int i = 0; i < order.builds().size(); i++) {
-      digestsByBuild.put(order.builds().get(i), order.buildDigests().get(i));
-    }
+    order.builds().forEach(build -> loadedBuilds.put(build.classPath(), build));
     // An interrupt does not end a read from a pipe.
     FutureTask<TrialEnd> trial = new FutureTask<>(() -> exchange(order, listener));
     Thread.ofPlatform().daemon().name("simulation").start(trial);

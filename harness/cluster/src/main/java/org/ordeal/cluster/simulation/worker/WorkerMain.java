@@ -17,9 +17,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.simulation.host.CodeProbes;
 import org.ordeal.cluster.simulation.host.ProgramLoaders;
 import org.ordeal.cluster.simulation.host.RocketmqPolicy;
 import org.ordeal.cluster.simulation.host.SimulatedLog;
+import org.ordeal.cluster.simulation.host.WatchingPolicy;
+import org.ordeal.cluster.simulation.worker.TrialOrder.OrderedBuild;
+import org.ordeal.cluster.systems.ExecutedCode;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.simulation.Simulation;
 import org.ordeal.simulation.kernel.Kernel;
@@ -86,12 +90,10 @@ public final class WorkerMain {
     Files.deleteIfExists(ROOT);
     Files.createSymbolicLink(ROOT, Path.of(order.directory()));
 
-    order
-        .builds()
-        .forEach(
-            build ->
-                ProgramLoaders.prepare(
-                    build.stream().map(Path::of).toList(), RocketmqPolicy.BUILD));
+    for (OrderedBuild build : order.builds()) {
+      ProgramLoaders.prepare(
+          build.classPath().stream().map(Path::of).toList(), new WatchingPolicy(build.watched()));
+    }
     ClassLoader harness =
         ProgramLoaders.prepare(NodeProgram.ownClassPath(), RocketmqPolicy.HARNESS);
     KernelReport report;
@@ -103,6 +105,9 @@ public final class WorkerMain {
       var console = new FileOutputStream(ROOT.resolve(LOG).toFile(), true);
       ProcessSetup setup = ProcessSetup.plain("harness", harness).withConsole(console);
       report = simulation.run(settings, ROOT, setup, () -> drive(order, harness));
+    }
+    if (order.builds().stream().anyMatch(build -> !build.watched().isEmpty())) {
+      ExecutedCode.write(ROOT, CodeProbes.take());
     }
     report.doubts().forEach(doubt -> send(DOUBT, doubt));
     send(
