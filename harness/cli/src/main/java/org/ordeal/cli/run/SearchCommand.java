@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.systems.ChangedLines;
 import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.configuration.KnownKeys;
@@ -201,8 +203,10 @@ public final class SearchCommand extends Subcommand {
     if (asJob) {
       return inPods(request, space, console);
     }
+    Optional<ChangedLines> changes = old == null ? Optional.empty() : ChangedLines.of(build, old);
     try (BugSearch search =
-        BugSearch.open(request, space, testbed, store.directory("search"), commandLine())) {
+        BugSearch.open(
+            request, space, changes, testbed, store.directory("search"), commandLine())) {
       return console.interruptible("The search was interrupted.", () -> run(search, console));
     }
   }
@@ -266,6 +270,7 @@ public final class SearchCommand extends Subcommand {
     }
     if (json) {
       ObjectNode results = (ObjectNode) Documents.tree(state);
+      results.remove(List.of("numbers", "reach")); // only for the next call
       results.put("verdict", verdict.label()).put("directory", Objects.toString(directory, null));
       results.set("unsetSwitches", Documents.tree(found.unsetSwitches()));
       console.result(results.toString());

@@ -25,6 +25,9 @@ import org.ordeal.suite.search.TrialStory;
 
 /** The sentences of {@code ordeal search}. */
 final class SearchText {
+  /** Classes whose missed lines are printed; {@code --json} has all. */
+  private static final int MISSED_CLASSES = 5;
+
   private SearchText() {}
 
   static String space(TrialSpace space, boolean compared) {
@@ -116,6 +119,9 @@ final class SearchText {
       lines.add(
           "Changed code reads these switches, and no trial has set them: %s."
               .formatted(String.join(", ", unset)));
+    }
+    if (state.coverage().changed() > 0) {
+      state.coverage().describe().limit(1 + MISSED_CLASSES).forEach(lines::add);
     }
     if (!results.missingShards().isEmpty()) {
       lines.add(

@@ -1,17 +1,31 @@
 package org.ordeal.suite.draw;
 
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.reflect.AccessFlag;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.suite.draw.CallGraph.MethodName;
 
 /**
@@ -20,11 +34,14 @@ import org.ordeal.suite.draw.CallGraph.MethodName;
  * @param methods changed or new, in order of their names
  */
 public record CodeChanges(List<ChangedMethod> methods) {
+  private static final Comparator<ChangedMethod> BY_NAME =
+      Comparator.comparing(ChangedMethod::owner).thenComparing(ChangedMethod::name);
+
   /** The changes of a build that has no baseline. */
   public static final CodeChanges NONE = new CodeChanges(List.of());
 
   public CodeChanges {
-    methods = List.copyOf(methods);
+    methods = methods.stream().sorted(BY_NAME).toList();
   }
 
   /** Compares two builds. Of a configuration class, only the methods that read a setting count. */
@@ -40,8 +57,19 @@ public record CodeChanges(List<ChangedMethod> methods) {
             .filter(
                 method ->
                     !BuildSettings.isConfiguration(method.owner()) || !method.read().isEmpty())
-            .sorted(Comparator.comparing(ChangedMethod::owner).thenComparing(ChangedMethod::name))
             .toList());
+  }
+
+  /** Returns the changed method that has a place; empty if its method has not changed. */
+  public Optional<ChangedMethod> methodOf(CodePlace place) {
+    var wanted = new ChangedMethod(place.type(), place.method(), Set.of(), Set.of(), List.of());
+    int index = Collections.binarySearch(methods, wanted, BY_NAME);
+    return index < 0 ? Optional.empty() : Optional.of(methods.get(index));
+  }
+
+  /** Returns the internal names of the classes that have a changed method. */
+  public Set<String> classNames() {
+    return methods.stream().map(ChangedMethod::owner).collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns whether changed code reads a setting, or lies behind it. */
@@ -71,15 +99,28 @@ public record CodeChanges(List<ChangedMethod> methods) {
 
   /** Returns a method without all that moves when another method of its class changes. */
   private static List<String> body(MethodModel method) {
+    Map<Label, Integer> labels = new HashMap<>();
+    int instructions = 0;
+    for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
+      if (element instanceof LabelTarget target) {
+        labels.put(target.label(), instructions);
+      }
+      instructions += element instanceof Instruction ? 1 : 0;
+    }
+    String lock = method.flags().has(AccessFlag.SYNCHRONIZED) ? "synchronized" : "";
     return Stream.concat(
-            Stream.of(name(method), method.methodType().stringValue()),
-            BuildClasses.instructions(method).stream().map(CodeChanges::text))
+            Stream.of(name(method), method.methodType().stringValue(), lock),
+            BuildClasses.instructions(method).stream().map(one -> text(one, labels)))
         .map(part -> part.replaceAll("\\$\\d+", "\\$"))
         .toList();
   }
 
-  private static String text(Instruction instruction) {
+  /** Takes for each label the number of instructions before it. */
+  private static String text(Instruction instruction, Map<Label, Integer> labels) {
     return switch (instruction) {
+      case BranchInstruction branch -> branch.opcode() + " " + labels.get(branch.target());
+      case LoadInstruction load -> "load " + load.slot();
+      case StoreInstruction store -> "store " + store.slot();
       case InvokeInstruction call -> call.owner().asInternalName() + call.name() + call.type();
       case FieldInstruction field -> field.opcode() + field.name().stringValue();
       case ConstantInstruction constant -> String.valueOf(constant.constantValue());

@@ -57,6 +57,7 @@ final class FaultDraw {
       List.of("thread-error", "thread-error", "thread-error", "thread-pause");
 
   private static final int MAX_ATTEMPTS = 40;
+  private static final int MAX_ROUNDS = 5;
 
   private final FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
   private final RunSpec run;
@@ -64,7 +65,7 @@ final class FaultDraw {
   private final SeededRandom random;
   private final List<Fault> faults;
 
-  /** Takes a run that can be planned, and that has no faults. */
+  /** Takes a run that can be planned; its faults do not count. */
   FaultDraw(RunSpec run, Focus focus, SeededRandom random) {
     this.run = run;
     this.focus = focus;
@@ -96,17 +97,9 @@ final class FaultDraw {
   FaultScript script() {
     List<List<ScriptStep>> rounds = new ArrayList<>();
     List<List<String>> aimed = aimedRounds();
-    boolean inMethod = aimed.contains(IN_METHOD);
     int count = Math.max(aimed.size(), random.pick(List.of(1, 1, 1, 2, 2, 4)));
     for (int i = 0; i < count; i++) {
-      List<ScriptStep> round = extended(List.of(), i < aimed.size() ? aimed.get(i) : List.of());
-      for (int more = random.pick(List.of(0, 0, 0, 1, 1, 2)); more > 0 && !inMethod; more--) {
-        round =
-            isOfThread(round.getLast()) && random.nextBoolean()
-                ? round
-                : extended(round, List.of());
-      }
-      rounds.add(withQuietPeriod(round));
+      rounds.add(round(i < aimed.size() ? aimed.get(i) : List.of()));
     }
     if (random.nextBoolean()) {
       rounds.add(
@@ -114,6 +107,33 @@ final class FaultDraw {
               new ScriptStep("restart:all", List.of(), Event.ACTIVE, "0", "0", null, List.of())));
     }
     return new FaultScript(null, null, List.of(), rounds);
+  }
+
+  /**
+   * Returns a script with a new round, more often after the others than between them: the new fault
+   * is to meet the state that they leave. A script of the greatest length also loses a round.
+   *
+   * @throws ImpossibleException if the cluster takes no fault that was drawn
+   */
+  FaultScript varied(FaultScript lead) {
+    List<List<ScriptStep>> rounds = new ArrayList<>(lead.rounds());
+    if (rounds.size() >= MAX_ROUNDS) {
+      rounds.remove(random.nextInt(rounds.size()));
+    }
+    int position = random.nextBoolean() ? rounds.size() : random.nextInt(rounds.size() + 1);
+    rounds.add(position, round(aimedRounds().stream().findFirst().orElse(List.of())));
+    return new FaultScript(null, null, List.of(), rounds);
+  }
+
+  /** Returns a round of one to three faults, of which the first is a preferred one, if possible. */
+  private List<ScriptStep> round(List<String> preferred) {
+    List<ScriptStep> round = extended(List.of(), preferred);
+    int more = random.pick(List.of(0, 0, 0, 1, 1, 2));
+    for (; more > 0 && !preferred.equals(IN_METHOD); more--) {
+      round =
+          isOfThread(round.getLast()) && random.nextBoolean() ? round : extended(round, List.of());
+    }
+    return withQuietPeriod(round);
   }
 
   /** The next request may heal what a thread has left half done, so its fault is often quiet. */

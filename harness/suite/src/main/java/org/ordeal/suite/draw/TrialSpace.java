@@ -5,13 +5,17 @@ import static org.ordeal.model.configuration.Configuration.ACTING_MASTER;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Flush;
@@ -41,6 +45,12 @@ public final class TrialSpace {
   private static final Duration TIME = Duration.ofSeconds(16);
 
   private static final int MAX_ATTEMPTS = 100;
+  private static final int MAX_VARIATIONS = 20;
+
+  /** The share of the other switches that a variation adds. */
+  private static final double VARIED_DENSITY = 0.01;
+
+  private static final String QUEUE_FILES = "mappedFileSizeConsumeQueue";
 
   /** Settings that the focus reads, of which a trial has so many on average, or half of all. */
   private static final double CHANGED_SETTINGS = 6;
@@ -129,6 +139,67 @@ public final class TrialSpace {
     }
   }
 
+  /**
+   * Returns a trial like one that has passed a place of changed code: with other settings of that
+   * method, with a further round, or with both. Empty if no such trial can be planned.
+   *
+   * @param number of the new trial among those of the seed
+   */
+  public Optional<RunSpec> vary(RunSpec lead, CodePlace place, long seed, int number) {
+    SeededRandom trial = new SeededRandom(seed).split("variation " + number);
+    Focus focus = changes.methodOf(place).map(one -> Focus.on(one, trial)).orElse(Focus.NONE);
+    for (int attempt = 1; attempt <= MAX_VARIATIONS; attempt++) {
+      try {
+        return Optional.of(vary(lead, focus, trial.split("attempt " + attempt)));
+      } catch (OrdealException impossible) {
+        // The new part contradicts an old one: draw another.
+      }
+    }
+    return Optional.empty();
+  }
+
+  private RunSpec vary(RunSpec lead, Focus focus, SeededRandom random) {
+    RunSpec run = lead.withSeed(random.between(1, 1L << 30));
+    if (random.nextInt(3) > 0) {
+      run = withProperties(run, variedSettings(lead, focus, random.split("settings")));
+    }
+    if (run.cluster().equals(lead.cluster()) || random.nextBoolean()) {
+      FaultScript script =
+          new FaultDraw(run, focus, random.split("faults"))
+              .varied(Objects.requireNonNull(lead.faults().script()));
+      run = run.withFaults(FaultSpec.of(script, run.faults().recovery(), Pace.EAGER));
+    }
+    RunPlan plan = Testbed.plan(run);
+    if (destroys(plan) && !destroys(Testbed.plan(lead))) {
+      Map<String, String> properties = new TreeMap<>(run.cluster().properties());
+      properties.computeIfPresent(QUEUE_FILES, (key, _) -> smallestStore(plan.traits()).get(key));
+      properties.putAll(limits.properties);
+      run = withProperties(run, properties);
+      var _ = Testbed.plan(run);
+    }
+    return run;
+  }
+
+  /** Keeps most settings of a lead, since any of them may be what took it to its rare place. */
+  private Map<String, String> variedSettings(RunSpec lead, Focus focus, SeededRandom random) {
+    Set<String> fixed = new HashSet<>(lead.cluster().topology().hardened().keySet());
+    fixed.add(ACTING_MASTER);
+    fixed.addAll(companions(ACTING_MASTER).keySet());
+    RunPlan plan = Testbed.plan(lead);
+    fixed.addAll(smallestStore(plan.traits()).keySet());
+    Map<String, String> properties = new TreeMap<>(lead.cluster().properties());
+    settings.stream()
+        .map(Setting::name)
+        .filter(name -> !fixed.contains(name) && random.split("drop " + name).nextInt(8) == 0)
+        .forEach(properties::remove);
+    Map<String, String> added = drawSettings(plan, focus, VARIED_DENSITY, random);
+    added.keySet().removeAll(fixed);
+    added.forEach(properties::putIfAbsent);
+    List.copyOf(properties.keySet()).forEach(name -> properties.putAll(companions(name)));
+    properties.putAll(limits.properties);
+    return properties;
+  }
+
   /** One trial in four aims at nothing: a change can wake a bug in code that has not changed. */
   private Focus focus(SeededRandom random) {
     return changes.methods().isEmpty() || random.nextInt(4) == 0
@@ -148,8 +219,9 @@ public final class TrialSpace {
     if (shape.nextInt(4) == 0 && RunPlan.canStartLogLater(bare)) {
       bare = bare.withCluster(bare.cluster().withLogStart(shape.pick(LOG_STARTS)));
     }
-    Map<String, String> properties =
-        new TreeMap<>(drawSettings(Testbed.plan(bare), focus, random.split("settings")));
+    SeededRandom ofSettings = random.split("settings");
+    double density = ofSettings.pick(List.of(0.0, 0.02, 0.05, 0.15));
+    Map<String, String> properties = drawSettings(Testbed.plan(bare), focus, density, ofSettings);
     boolean wanted = properties.remove(ACTING_MASTER) != null || shape.nextInt(3) == 0;
     properties.keySet().removeAll(companions(ACTING_MASTER).keySet());
     if (wanted && mayAct(bare)) {
@@ -240,9 +312,9 @@ public final class TrialSpace {
         null);
   }
 
-  private Map<String, String> drawSettings(RunPlan plan, Focus focus, SeededRandom random) {
-    double density = random.pick(List.of(0.0, 0.02, 0.05, 0.15));
-
+  /** The density is the share of the switches that are set, apart from those of the focus. */
+  private Map<String, String> drawSettings(
+      RunPlan plan, Focus focus, double density, SeededRandom random) {
     double ofRead = share(focus.read());
     double ofNear = share(focus.near());
     Servers cluster = plan.request().cluster();
@@ -302,10 +374,17 @@ public final class TrialSpace {
     boolean large = plan.workload().name().equals(ApplicationWorkload.NAME);
     int kibibytes = random.pick(large ? List.of(256, 1024) : List.of(64, 128, 256));
     files.put(HarnessSetting.COMMIT_LOG_FILES.key(), String.valueOf(kibibytes << 10));
-    // Recovery reads only the last files of a queue, which must hold all that is unsynced.
-    if (plan.schedule().faults().stream().noneMatch(fault -> fault.traits().destroys())) {
-      files.put("mappedFileSizeConsumeQueue", String.valueOf(20 * random.pick(List.of(16, 100))));
+    if (!destroys(plan)) {
+      files.put(QUEUE_FILES, String.valueOf(20 * random.pick(List.of(16, 100))));
     }
     return files;
+  }
+
+  /**
+   * Returns whether a trial loses unsynced data. Its queues must not have the tiniest files:
+   * recovery reads only the last files of a queue, which must hold all that is unsynced.
+   */
+  private static boolean destroys(RunPlan plan) {
+    return plan.schedule().faults().stream().anyMatch(fault -> fault.traits().destroys());
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.suite.search;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -15,9 +16,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.systems.ChangedLines;
+import org.ordeal.cluster.systems.CodePlace;
+import org.ordeal.cluster.systems.ExecutedCode;
+import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.BuildComparison;
 import org.ordeal.gate.Harm;
@@ -29,6 +34,7 @@ import org.ordeal.gate.TryResult;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
+import org.ordeal.runner.plan.SeededRandom;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.suite.Campaign;
 import org.ordeal.suite.Footprint;
@@ -36,6 +42,7 @@ import org.ordeal.suite.Job;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.release.DefectLabels;
+import org.ordeal.suite.search.CodeReach.Choice;
 import org.ordeal.suite.search.SearchProgress.SearchEffort;
 import org.ordeal.suite.search.SearchStore.TryMaker;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
@@ -61,7 +68,7 @@ public final class BugSearch implements AutoCloseable {
 
   private final SearchRequest request;
   private final SearchSubject subject;
-  private final IntFunction<RunSpec> trials;
+  private final TrialSource trials;
   private final Testbed testbed;
   private final SearchStore store;
 
@@ -80,7 +87,8 @@ public final class BugSearch implements AutoCloseable {
   BugSearch(
       SearchRequest request,
       SearchSubject subject,
-      IntFunction<RunSpec> trials,
+      TrialSource trials,
+      LineCoverage changedLines,
       Testbed testbed,
       Path in,
       TryMaker maker) {
@@ -91,7 +99,7 @@ public final class BugSearch implements AutoCloseable {
     this.store = new SearchStore(in.resolve(request.id()), maker, request.harness());
     try {
       Documents.save(store.directory().resolve(SearchSubject.FILE), subject);
-      this.state = store.load();
+      this.state = store.load(SearchProgress.before(changedLines));
     } catch (RuntimeException unreadable) {
       store.close();
       throw unreadable;
@@ -101,11 +109,21 @@ public final class BugSearch implements AutoCloseable {
   /**
    * Begins or continues a search in a directory of its own below another.
    *
+   * @param changes the lines whose coverage is reported; empty if they are not known
    * @param command the command line, which each run records
    * @throws EnvironmentException if the directory cannot be written, or is in use
    */
   public static BugSearch open(
-      SearchRequest request, TrialSpace space, Testbed testbed, Path in, List<String> command) {
+      SearchRequest request,
+      TrialSpace space,
+      Optional<ChangedLines> changes,
+      Testbed testbed,
+      Path in,
+      List<String> command) {
+    testbed.watch(
+        request.build().digest(),
+        Sets.union(
+            space.changes().classNames(), changes.map(ChangedLines::classNames).orElse(Set.of())));
     TryMaker maker =
         (scenario, system, id, folder) -> {
           var order =
@@ -116,7 +134,8 @@ public final class BugSearch implements AutoCloseable {
     return new BugSearch(
         request,
         SearchSubject.of(request, space),
-        number -> space.draw(request.seed(), number),
+        TrialSource.of(space, request.seed()),
+        changes.map(lines -> lines.coverage(List.of())).orElse(LineCoverage.NONE),
         testbed,
         in,
         maker);
@@ -175,9 +194,9 @@ public final class BugSearch implements AutoCloseable {
   }
 
   private IntStream openTrials(SearchBudget budget) {
-    return IntStream.range(state.next(), budget.trials())
+    return IntStream.range(state.numbers().next(), budget.trials())
         .filter(request.shard()::has)
-        .filter(number -> !state.ahead().contains(number) && !begun.contains(number));
+        .filter(number -> !state.numbers().ahead().contains(number) && !begun.contains(number));
   }
 
   private synchronized boolean mayShrink(SearchBudget budget, long unlistedMillis) {
@@ -190,13 +209,12 @@ public final class BugSearch implements AutoCloseable {
   private boolean trial(int number, SearchBudget budget, SearchListener listener)
       throws InterruptedException {
     Stopwatch watch = Stopwatch.createStarted();
-    synchronized (this) {
-      begun.add(number);
-    }
-    RunSpec spec = trials.apply(number);
+    RunSpec spec = begin(number);
     SearchScenario scenario = SearchScenario.of(spec);
     TryResult result = store.make(request.build(), scenario, 0);
     Map<SymptomKey, SymptomWitness> symptoms = symptoms(number, spec, result, _ -> null);
+    Set<CodePlace> passed = ExecutedCode.of(directory().resolve(result.id().directory()));
+    Set<CodePlace> changed = passed.stream().filter(trials::isChanged).collect(Collectors.toSet());
     BuildName baseline = request.baseline();
     if (baseline != null && !symptoms.isEmpty()) {
       synchronized (this) {
@@ -218,15 +236,40 @@ public final class BugSearch implements AutoCloseable {
           symptoms.keySet().stream().filter(key -> state.row(key).isEmpty()).toList();
       uncompared.remove(number);
       begun.remove(number);
+      CodeReach reach =
+          reported(result).isEmpty()
+              ? state.reach().afterPass(changed, number, spec)
+              : state.reach().afterFailure(changed);
       update(
           state
-              .done(number, request.shard(), spec)
+              .done(number, request.shard(), spec, passed)
+              .with(reach)
               .plus(new SearchEffort(1, faults, acknowledged, watch.elapsed().toMillis(), 0))
               .seen(symptoms),
           result.id().directory());
       listener.trialEnded(state, fresh.stream().flatMap(key -> state.row(key).stream()).toList());
     }
     return true;
+  }
+
+  /** Returns the trial of a number. Half of them vary the lead of a rare place, if there is one. */
+  private synchronized RunSpec begin(int number) {
+    begun.add(number);
+    RunSpec earlier = state.numbers().begun().get(number);
+    if (earlier != null) {
+      return earlier;
+    }
+    Optional<Choice> lead =
+        new SeededRandom(request.seed()).split("varies " + number).nextBoolean()
+            ? state.reach().rarest(state.effort().trials())
+            : Optional.empty();
+    RunSpec spec =
+        lead.flatMap(one -> trials.vary(one.spec(), one.place(), number))
+            .orElseGet(() -> trials.draw(number));
+    CodeReach reach = lead.map(one -> state.reach().varied(one.trial())).orElse(state.reach());
+    state = state.begin(number, spec).with(reach);
+    store.save(state);
+    return spec;
   }
 
   private Map<SymptomKey, SymptomWitness> symptoms(

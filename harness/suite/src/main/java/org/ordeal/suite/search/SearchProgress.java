@@ -1,16 +1,21 @@
 package org.ordeal.suite.search;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.ordeal.cluster.systems.CodePlace;
+import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.suite.Shard;
@@ -21,19 +26,51 @@ import org.ordeal.suite.search.SymptomRow.SymptomWitness;
  * {@code search.json}: all that a search has found, and where it continues. Its size does not grow
  * with the number of trials. Immutable.
  *
- * @param next the number of the first trial of the shard that is not done
- * @param ahead later trials that are done
+ * @param numbers which trials are done, and which are begun
  * @param settings the names of all that some trial has set
  * @param rows the most urgent first
+ * @param coverage of the changed lines, by the first run of each trial
  */
 public record SearchProgress(
-    int next,
-    Set<Integer> ahead,
+    TrialNumbers numbers,
     SearchEffort effort,
     Set<String> settings,
-    List<SymptomRow> rows) {
-  static final SearchProgress NEW =
-      new SearchProgress(0, Set.of(), new SearchEffort(0, 0, 0, 0, 0), Set.of(), List.of());
+    List<SymptomRow> rows,
+    LineCoverage coverage,
+    CodeReach reach) {
+
+  /**
+   * The position of a search among the trials of its shard.
+   *
+   * @param next the number of the first trial that is not done
+   * @param ahead later trials that are done
+   * @param begun trials that are not done. A later call must make the same, although it would now
+   *     vary other leads: their symptoms may be waiting for a comparison
+   */
+  public record TrialNumbers(int next, Set<Integer> ahead, Map<Integer, RunSpec> begun) {
+    static final TrialNumbers NONE = new TrialNumbers(0, Set.of(), Map.of());
+
+    public TrialNumbers {
+      ahead = Collections.unmodifiableSet(new TreeSet<>(ahead));
+      begun = Collections.unmodifiableMap(new TreeMap<>(begun));
+    }
+
+    TrialNumbers begin(int trial, RunSpec spec) {
+      Map<Integer, RunSpec> open = new HashMap<>(begun);
+      open.put(trial, spec);
+      return new TrialNumbers(next, ahead, open);
+    }
+
+    TrialNumbers done(int trial, Shard shard) {
+      Set<Integer> later = new HashSet<>(ahead);
+      later.add(trial);
+      int first = next;
+      while (later.remove(first) || !shard.has(first)) {
+        first++;
+      }
+      return new TrialNumbers(first, later, Maps.filterKeys(begun, open -> open != trial));
+    }
+  }
 
   /**
    * The work of all calls of a search. Times are sums over the tries, which run side by side.
@@ -55,9 +92,19 @@ public record SearchProgress(
   }
 
   public SearchProgress {
-    ahead = Collections.unmodifiableSet(new TreeSet<>(ahead));
     settings = Collections.unmodifiableSet(new TreeSet<>(settings));
     rows = rows.stream().sorted(SymptomRow.BY_URGENCY).toList();
+  }
+
+  /** Returns the state of a search that has not begun. */
+  static SearchProgress before(LineCoverage changedLines) {
+    return new SearchProgress(
+        TrialNumbers.NONE,
+        new SearchEffort(0, 0, 0, 0, 0),
+        Set.of(),
+        List.of(),
+        changedLines,
+        CodeReach.NONE);
   }
 
   /** A search that has judged no message proves nothing. */
@@ -71,19 +118,27 @@ public record SearchProgress(
     return rows.stream().filter(row -> row.key().equals(key)).findFirst();
   }
 
-  SearchProgress done(int trial, Shard shard, RunSpec spec) {
-    Set<Integer> later = new HashSet<>(ahead);
-    later.add(trial);
-    int first = next;
-    while (later.remove(first) || !shard.has(first)) {
-      first++;
-    }
+  SearchProgress begin(int trial, RunSpec spec) {
+    return new SearchProgress(numbers.begin(trial, spec), effort, settings, rows, coverage, reach);
+  }
+
+  /** Takes a trial with all places that it has passed. */
+  SearchProgress done(int trial, Shard shard, RunSpec spec, Set<CodePlace> passed) {
+    Set<String> set = Sets.union(settings, spec.cluster().properties().keySet());
     return new SearchProgress(
-        first, later, effort, Sets.union(settings, spec.cluster().properties().keySet()), rows);
+        numbers.done(trial, shard), effort, set, rows, coverage.after(passed), reach);
+  }
+
+  SearchProgress with(CodeReach changed) {
+    return new SearchProgress(numbers, effort, settings, rows, coverage, changed);
+  }
+
+  private SearchProgress withRows(List<SymptomRow> all) {
+    return new SearchProgress(numbers, effort, settings, all, coverage, reach);
   }
 
   SearchProgress plus(SearchEffort more) {
-    return new SearchProgress(next, ahead, effort.plus(more), settings, rows);
+    return new SearchProgress(numbers, effort.plus(more), settings, rows, coverage, reach);
   }
 
   /** Counts the symptoms of a drawn trial. The first trial that shows a symptom is its witness. */
@@ -103,11 +158,7 @@ public record SearchProgress(
 
   /** Returns the same rows, with the directories of their witnesses resolved against another. */
   SearchProgress locatedIn(Path directory) {
-    return new SearchProgress(
-        next,
-        ahead,
-        effort,
-        settings,
+    return withRows(
         rows.stream()
             .map(
                 row ->
@@ -120,7 +171,12 @@ public record SearchProgress(
   SearchProgress merged(SearchProgress other) {
     SearchProgress sum =
         new SearchProgress(
-            0, Set.of(), effort.plus(other.effort), Sets.union(settings, other.settings), rows);
+            TrialNumbers.NONE,
+            effort.plus(other.effort),
+            Sets.union(settings, other.settings),
+            rows,
+            coverage.merged(other.coverage),
+            CodeReach.NONE);
     for (SymptomRow added : other.rows) {
       Optional<SymptomRow> own = row(added.key());
       SymptomRow best = own.filter(one -> one.shrunk() || !added.shrunk()).orElse(added);
@@ -135,7 +191,7 @@ public record SearchProgress(
     List<SymptomRow> all = new ArrayList<>(rows);
     all.removeIf(row -> row.key().equals(changed.key()));
     all.add(changed);
-    return new SearchProgress(next, ahead, effort, settings, all);
+    return withRows(all);
   }
 
   Set<String> witnesses() {

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.suite.ledger.ResultScan;
@@ -83,7 +84,8 @@ public record SearchResults(
         subject,
         shards.values().stream()
             .map(SearchResults::stateIn)
-            .reduce(SearchProgress.NEW, SearchProgress::merged),
+            .reduce(SearchProgress::merged)
+            .orElseGet(() -> SearchProgress.before(LineCoverage.NONE)),
         IntStream.rangeClosed(1, subject.shard().of())
             .boxed()
             .filter(

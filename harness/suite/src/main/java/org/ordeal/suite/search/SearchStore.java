@@ -77,11 +77,10 @@ final class SearchStore implements AutoCloseable {
     return ledger.directory();
   }
 
-  /** Reads the state, and deletes the runs that a killed call has left. */
-  SearchProgress load() {
+  /** Reads the state, or stores the first one. Deletes the runs that a killed call has left. */
+  SearchProgress load(SearchProgress first) {
     Path file = directory().resolve(ResultScan.SEARCH);
-    SearchProgress state =
-        Files.exists(file) ? Documents.read(file, SearchProgress.class) : SearchProgress.NEW;
+    SearchProgress state = Files.exists(file) ? Documents.read(file, SearchProgress.class) : first;
     save(state);
     if (Files.exists(ledger.file())) {
       Set<Path> kept = state.witnesses().stream().map(this::folderOf).collect(Collectors.toSet());

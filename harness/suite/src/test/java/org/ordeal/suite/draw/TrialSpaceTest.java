@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Topology;
@@ -98,6 +99,50 @@ class TrialSpaceTest {
             new TrialSpace(APACHE, BuildSettings.of(fork), changes, SpaceLimits.NONE)
                 .unsetSwitches(Set.of("storeType")))
         .containsExactly("newSwitch");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          switch (0) { default -> { int n = 0; if (load() > 0) { n++; n++; } yield n; } } | { n++; n++; } | { n++; } n++;
+          switch (0) { default -> { int a = 1, b = 2, c = 3, d = 4, e = 5; yield d; } }   | yield d       | yield e
+          """)
+  void shouldSeeAMovedBraceAndAnotherVariable(String expression, String old, String changed)
+      throws IOException {
+    CodeChanges changes =
+        CodeChanges.between(
+            Builds.with(expression.replace(old, changed), directory),
+            Builds.with(expression, directory));
+
+    assertThat(changes.methods()).extracting(ChangedMethod::name).containsExactly("recover");
+  }
+
+  @Test
+  void shouldVaryATrialInItsSettingsOrByOneRound() {
+    TrialSpace space = space(changed("store/CommitLog", "writeWithoutMmap"));
+    var place = new CodePlace("org/apache/rocketmq/store/CommitLog", "run", 1, 0);
+    int otherSettings = 0;
+    int otherRounds = 0;
+
+    for (RunSpec lead : draw(space, 20)) {
+      RunSpec varied = space.vary(lead, place, 1, (int) lead.seed()).orElseThrow();
+
+      assertThat(varied.load()).isEqualTo(lead.load());
+      assertThat(varied.cluster().withProperties(Map.of()))
+          .isEqualTo(lead.cluster().withProperties(Map.of()));
+      List<List<ScriptStep>> before = Objects.requireNonNull(lead.faults().script()).rounds();
+      assertThat(Objects.requireNonNull(varied.faults().script()).rounds())
+          .hasSizeLessThanOrEqualTo(5)
+          .filteredOn(round -> !before.contains(round))
+          .hasSizeLessThanOrEqualTo(1);
+      otherSettings += varied.cluster().equals(lead.cluster()) ? 0 : 1;
+      otherRounds += varied.faults().equals(lead.faults()) ? 0 : 1;
+    }
+
+    assertThat(otherSettings).isPositive();
+    assertThat(otherRounds).isGreaterThan(10);
   }
 
   @Test

@@ -16,11 +16,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.CodePlace;
+import org.ordeal.cluster.systems.ExecutedCode;
+import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Harm;
@@ -59,6 +65,9 @@ class BugSearchTest {
   private static final Symptom LOST =
       new Symptom(RunScenario.ANY_FAULT, "lost", "", LossPlace.NONE, Harm.PLAIN_LOSS);
 
+  private static final LineCoverage CHANGED =
+      new LineCoverage(0, Map.of("store.Log", List.of(1, 2, 3, 4)), 0);
+
   @TempDir private Path store;
 
   private final List<RunSpec> made = new CopyOnWriteArrayList<>();
@@ -67,6 +76,33 @@ class BugSearchTest {
   private List<Occurrence> besideTheLoss = List.of();
   private @Nullable BuildName baseline;
   private Shard shard = new Shard(1, 1);
+  private IntFunction<RunSpec> drawn = BugSearchTest::trial;
+
+  /** The number of the first changed lines that a run passes. */
+  private ToIntFunction<RunSpec> depth = _ -> 1;
+
+  /** A variation adds one group. */
+  private final TrialSource trials =
+      new TrialSource() {
+        @Override
+        public RunSpec draw(int number) {
+          return drawn.apply(number);
+        }
+
+        @Override
+        public Optional<RunSpec> vary(RunSpec lead, CodePlace place, int number) {
+          return Optional.of(withGroups(number, lead.cluster().groups() + 1));
+        }
+
+        @Override
+        public boolean isChanged(CodePlace place) {
+          return true;
+        }
+      };
+
+  private static RunSpec withGroups(int number, int groups) {
+    return trial(number).withCluster(trial(number).cluster().withGroups(groups));
+  }
 
   /** The bug needs a switch, a feature and a restart. */
   private static boolean hasBug(RunSpec run) {
@@ -116,6 +152,11 @@ class BugSearchTest {
     RunSpec run = scenario.run().spec().withSystem(system).withSeed(id.seed());
     made.add(run);
     Path directory = Files.createDirectory(folder.resolve("run"));
+    ExecutedCode.write(
+        directory,
+        IntStream.rangeClosed(1, depth.applyAsInt(run))
+            .mapToObj(line -> new CodePlace("org/apache/rocketmq/store/Log", "append", line, 0))
+            .toList());
     return new TryResult(
         id.in(directory),
         TryState.COMPLETE,
@@ -137,7 +178,7 @@ class BugSearchTest {
     Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(3, 8_192);
     var subject =
         new SearchSubject(request.commonId(), shard, List.of("useABSLock", "neverSet"), false);
-    return new BugSearch(request, subject, BugSearchTest::trial, testbed, store, this::make);
+    return new BugSearch(request, subject, trials, CHANGED, testbed, store, this::make);
   }
 
   private SearchProgress search(int trials, boolean shrinks) throws InterruptedException {
@@ -189,6 +230,32 @@ class BugSearchTest {
     assertThat(row.trials()).isEqualTo(4);
     assertThat(row.shrunk()).isTrue();
     assertThat(Path.of(row.witness().directory())).isAbsolute().isDirectory();
+  }
+
+  @Test
+  void shouldReachInStepsAStateThatNoDrawnTrialHas() throws Exception {
+    drawn = number -> withGroups(number, number == 2 ? 2 : 1);
+    depth = run -> run.cluster().groups();
+    loses = (_, run) -> run.cluster().groups() == 4;
+
+    assertThat(search(3, false).coverage().missed()).isEqualTo(Map.of("store.Log", List.of(3, 4)));
+    SearchProgress state = search(24, false);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(state.coverage().percent()).isEqualTo(100);
+    assertThat(made).filteredOn(run -> run.cluster().groups() == 1).hasSizeGreaterThan(8);
+  }
+
+  @Test
+  void shouldCountALineThatRanInAnyShard() throws Exception {
+    depth = run -> run.seed() == trial(1).seed() ? 3 : 1;
+    for (int number = 1; number <= 2; number++) {
+      shard = new Shard(number, 2);
+      var _ = search(2, false);
+    }
+
+    assertThat(SearchResults.merged(List.of(store)).state().coverage())
+        .isEqualTo(new LineCoverage(3, Map.of("store.Log", List.of(4)), 0));
   }
 
   @Test
@@ -348,7 +415,8 @@ class BugSearchTest {
         new BugSearch(
             request,
             new SearchSubject("", shard, List.of(), false),
-            BugSearchTest::trial,
+            trials,
+            CHANGED,
             testbed,
             store,
             interrupted)) {
@@ -358,6 +426,7 @@ class BugSearchTest {
       assertThat(search.state().rows()).hasSize(1);
     }
 
+    drawn = _ -> trial(0); // A later call may vary other leads.
     SearchProgress state = search(3, false);
 
     assertThat(state.rows())
