@@ -257,12 +257,14 @@ public final class TrialSpace {
     return run.withCluster(run.cluster().withProperties(properties));
   }
 
-  /** Small clusters are the most frequent, since each node costs processor time. */
+  /**
+   * A trial of a group costs about five times as much as one of a single broker, since more of them
+   * must be repeated on a baseline too. So a single broker gets most trials, and about half of the
+   * time, unless the focus needs replicas.
+   */
   private Servers cluster(Focus focus, SeededRandom random) {
     List<Topology> usual =
         List.of(
-            Topology.SINGLE,
-            Topology.SINGLE,
             Topology.SINGLE,
             Topology.DLEDGER,
             Topology.DLEDGER,
@@ -272,15 +274,16 @@ public final class TrialSpace {
             Topology.ASYNC_MASTER);
     List<Topology> allowed = limits.topologies.isEmpty() ? usual : limits.topologies;
     List<Topology> aimed = focus.topologies().stream().filter(allowed::contains).toList();
-    boolean alone =
-        focus.method().isPresent() && allowed.contains(Topology.SINGLE) && random.nextBoolean();
+    double alone = focus.method().isPresent() ? 0.9 : 0.45;
     Topology topology =
-        aimed.isEmpty() && alone ? Topology.SINGLE : random.pick(aimed.isEmpty() ? allowed : aimed);
+        aimed.isEmpty() && allowed.contains(Topology.SINGLE) && random.nextDouble() < alone
+            ? Topology.SINGLE
+            : random.pick(aimed.isEmpty() ? allowed : aimed);
     Integer nodes = topology == Topology.CONTROLLER && random.nextBoolean() ? 2 : null;
     return Servers.of(topology, random.nextInt(3) == 0 ? Flush.ASYNC : Flush.SYNC)
         .withRuntime(Servers.SIMULATION)
         .withNodes(nodes)
-        .withGroups(random.nextInt(8) == 0 ? 2 : 1)
+        .withGroups(random.nextInt(topology.elects() ? 24 : 8) == 0 ? 2 : 1)
         .withNameServers(random.nextInt(4) == 0 ? 3 : 1)
         .withProperties(limits.properties);
   }

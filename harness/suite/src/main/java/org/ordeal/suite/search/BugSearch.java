@@ -5,7 +5,6 @@ import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,12 +22,9 @@ import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.ExecutedCode;
 import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.gate.Attribution;
-import org.ordeal.gate.BuildComparison;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.Occurrence;
-import org.ordeal.gate.Samples;
 import org.ordeal.gate.Symptom;
-import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.RunSpec;
@@ -43,6 +38,7 @@ import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.release.DefectLabels;
 import org.ordeal.suite.search.CodeReach.Choice;
+import org.ordeal.suite.search.CodeReach.Lead;
 import org.ordeal.suite.search.SearchProgress.SearchEffort;
 import org.ordeal.suite.search.SearchStore.TryMaker;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
@@ -54,8 +50,8 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
 import org.ordeal.suite.trial.SearchScenario;
 
 /**
- * One call of a search: it gives drawn trials to the executor, compares their symptoms with the
- * baseline, and spends up to half of its time on shrinking. Thread-safe.
+ * One call of a search: it gives drawn and varied trials to the executor, has their symptoms
+ * compared with the baseline, and spends up to half of its time on shrinking. Thread-safe.
  */
 public final class BugSearch implements AutoCloseable {
   private static final Set<Harm> REPORTED = EnumSet.of(Harm.PLAIN_LOSS, Harm.VIOLATION, Harm.GAP);
@@ -72,12 +68,12 @@ public final class BugSearch implements AutoCloseable {
   private final Testbed testbed;
   private final SearchStore store;
 
+  /** Null without a baseline. */
+  private final @Nullable TrialComparison comparison;
+
   // Guarded by this.
   private SearchProgress state;
   private final Set<Integer> begun = new HashSet<>();
-
-  /** The first try of the baseline in this call for each cluster and symptom. */
-  private final Map<List<Object>, TryResult> precedents = new ConcurrentHashMap<>();
 
   private final Map<Integer, Map<SymptomKey, SymptomWitness>> uncompared = new TreeMap<>();
 
@@ -97,6 +93,9 @@ public final class BugSearch implements AutoCloseable {
     this.trials = trials;
     this.testbed = testbed;
     this.store = new SearchStore(in.resolve(request.id()), maker, request.harness());
+    BuildName baseline = request.baseline();
+    this.comparison =
+        baseline == null ? null : new TrialComparison(request.build(), baseline, store);
     try {
       Documents.save(store.directory().resolve(SearchSubject.FILE), subject);
       this.state = store.load(SearchProgress.before(changedLines));
@@ -215,14 +214,13 @@ public final class BugSearch implements AutoCloseable {
     Map<SymptomKey, SymptomWitness> symptoms = symptoms(number, spec, result, _ -> null);
     Set<CodePlace> passed = ExecutedCode.of(directory().resolve(result.id().directory()));
     Set<CodePlace> changed = passed.stream().filter(trials::isChanged).collect(Collectors.toSet());
-    BuildName baseline = request.baseline();
-    if (baseline != null && !symptoms.isEmpty()) {
+    if (comparison != null) {
       synchronized (this) {
         uncompared.put(number, symptoms(number, spec, result, _ -> Attribution.NEEDS_TRIALS));
       }
-      // The budget of false alarms is shared with all trials before this one.
-      var comparison = new BuildComparison((number + 1) * symptoms.size(), scenario.repetition());
-      Map<Symptom, Attribution> answers = compare(scenario, result, baseline, comparison, budget);
+      List<Symptom> shown = reported(result).stream().map(Occurrence::symptom).toList();
+      Map<Symptom, Attribution> answers =
+          comparison.compare(number, scenario, result, shown, budget);
       if (answers.containsValue(Attribution.NEEDS_TRIALS)) {
         return false;
       }
@@ -236,10 +234,13 @@ public final class BugSearch implements AutoCloseable {
           symptoms.keySet().stream().filter(key -> state.row(key).isEmpty()).toList();
       uncompared.remove(number);
       begun.remove(number);
+      // The variations of a new failure would only find it again.
+      boolean leads =
+          symptoms.keySet().stream().allMatch(key -> key.attribution() == Attribution.INHERITED);
       CodeReach reach =
-          reported(result).isEmpty()
-              ? state.reach().afterPass(changed, number, spec)
-              : state.reach().afterFailure(changed);
+          leads
+              ? state.reach().after(changed, number, new Lead(spec, !symptoms.isEmpty(), 0))
+              : state.reach();
       update(
           state
               .done(number, request.shard(), spec, passed)
@@ -290,60 +291,6 @@ public final class BugSearch implements AutoCloseable {
     return result.occurrences().stream()
         .filter(one -> REPORTED.contains(one.symptom().harm()))
         .toList();
-  }
-
-  /**
-   * Repeats a trial with other seeds on both builds, until each symptom has its answer. After a
-   * regression it makes no further try, and leaves out the symptoms that would need one.
-   */
-  private Map<Symptom, Attribution> compare(
-      SearchScenario scenario,
-      TryResult first,
-      BuildName baseline,
-      BuildComparison ofTrial,
-      SearchBudget budget)
-      throws InterruptedException {
-    List<TryResult> own = new ArrayList<>(List.of(first));
-    List<TryResult> earlier = new ArrayList<>();
-    Map<Symptom, Attribution> answers = new HashMap<>();
-    for (Symptom symptom : reported(first).stream().map(Occurrence::symptom).toList()) {
-      boolean worse =
-          answers.containsValue(Attribution.REGRESSION)
-              || answers.containsValue(Attribution.LARGER);
-      BuildComparison comparison =
-          ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values()));
-      Attribution answer;
-      while ((answer = comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom)))
-              == Attribution.NEEDS_TRIALS
-          && !worse
-          && budget.hasTime()) {
-        if (comparison.nextTurn(Samples.of(own, symptom), Samples.of(earlier, symptom))
-            == BuildRole.BASELINE) {
-          TryResult made = sample(baseline, scenario, earlier.size());
-          earlier.add(made);
-          made.occurrences()
-              .forEach(
-                  one -> precedents.putIfAbsent(List.of(scenario.cluster(), one.symptom()), made));
-        } else {
-          own.add(sample(request.build(), scenario, own.size()));
-        }
-      }
-      if (!worse || answer != Attribution.NEEDS_TRIALS) {
-        answers.put(symptom, answer);
-      }
-    }
-    return answers;
-  }
-
-  private TryResult sample(BuildName build, SearchScenario scenario, int number)
-      throws InterruptedException {
-    Optional<TryResult> known = store.recall(build, scenario, number);
-    if (known.isPresent()) {
-      return known.get();
-    }
-    TryResult result = store.make(build, scenario, number);
-    store.discard(result.id().directory());
-    return result;
   }
 
   /**

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.model.run.RunSpec;
 
@@ -31,16 +30,17 @@ public record CodeReach(Map<String, PlaceReach> places, Map<Integer, Lead> leads
   /**
    * The trials that have passed one place.
    *
-   * @param lead the number of the last that had no symptom; null if each had one
+   * @param lead the number of the last that had no symptom, or else of the last
    */
-  public record PlaceReach(int trials, @Nullable Integer lead) {}
+  public record PlaceReach(int trials, int lead) {}
 
   /**
    * A trial that can be varied.
    *
+   * @param failed whether it had a symptom, which the baseline has too
    * @param variations those that were begun
    */
-  public record Lead(RunSpec spec, int variations) {}
+  public record Lead(RunSpec spec, boolean failed, int variations) {}
 
   /** A trial to vary, and the rare place for which it was chosen. */
   record Choice(int trial, RunSpec spec, CodePlace place) {}
@@ -50,61 +50,57 @@ public record CodeReach(Map<String, PlaceReach> places, Map<Integer, Lead> leads
     leads = Collections.unmodifiableMap(new TreeMap<>(leads));
   }
 
-  /** Counts the places of a trial that had a symptom, which its variations would only repeat. */
-  CodeReach afterFailure(Set<CodePlace> passed) {
-    Map<String, PlaceReach> all = new HashMap<>(places);
-    for (CodePlace place : passed) {
-      all.merge(
-          place.toString(),
-          new PlaceReach(1, null),
-          (old, _) -> new PlaceReach(old.trials + 1, old.lead));
-    }
-    return new CodeReach(all, leads);
-  }
-
-  /** Counts the places of a trial without a symptom, and makes it their lead. */
-  CodeReach afterPass(Set<CodePlace> passed, int trial, RunSpec spec) {
+  /** Counts the places of a trial, and makes it their lead, unless it failed and theirs did not. */
+  CodeReach after(Set<CodePlace> passed, int trial, Lead made) {
     Map<String, PlaceReach> all = new HashMap<>(places);
     for (CodePlace place : passed) {
       all.merge(
           place.toString(),
           new PlaceReach(1, trial),
-          (old, _) -> new PlaceReach(old.trials + 1, trial));
+          (old, _) ->
+              new PlaceReach(old.trials + 1, made.failed && !lead(old).failed ? old.lead : trial));
     }
     Map<Integer, Lead> needed = new HashMap<>(leads);
-    needed.put(trial, new Lead(spec, 0));
+    needed.put(trial, made);
     needed
         .keySet()
         .retainAll(all.values().stream().map(PlaceReach::lead).collect(Collectors.toSet()));
     return new CodeReach(all, needed);
   }
 
+  private Lead lead(PlaceReach place) {
+    return Objects.requireNonNull(leads.get(place.lead));
+  }
+
   /**
-   * Returns the lead of the rarest place; empty if no place with a lead is rare. Each variation
-   * counts as a pass, so a place that no variation reaches again does not take all of them.
+   * Returns the lead of the rarest place; empty if no place is rare.
    *
    * @param trials the number of all trials so far
    */
   Optional<Choice> rarest(int trials) {
-    record Candidate(String place, int trial, Lead lead, int uses) {}
     return places.entrySet().stream()
-        .filter(place -> place.getValue().lead != null)
+        .min(Comparator.comparingInt(place -> uses(place.getValue())))
+        .filter(place -> uses(place.getValue()) * RARE_ONE_IN <= trials)
         .map(
-            place -> {
-              int trial = Objects.requireNonNull(place.getValue().lead);
-              Lead lead = Objects.requireNonNull(leads.get(trial));
-              return new Candidate(
-                  place.getKey(), trial, lead, place.getValue().trials + lead.variations);
-            })
-        .filter(one -> one.uses * RARE_ONE_IN <= trials)
-        .min(Comparator.comparingInt(Candidate::uses))
-        .map(one -> new Choice(one.trial, one.lead.spec, CodePlace.parse(one.place)));
+            place ->
+                new Choice(
+                    place.getValue().lead,
+                    lead(place.getValue()).spec,
+                    CodePlace.parse(place.getKey())));
+  }
+
+  /**
+   * Each variation counts as a pass, so a place that no variation reaches again does not take all
+   * of them. A lead that has failed comes later: its variations may need the baseline too.
+   */
+  private int uses(PlaceReach place) {
+    return place.trials + lead(place).variations + (lead(place).failed ? 1 : 0);
   }
 
   /** Counts a variation of a lead. */
   CodeReach varied(int trial) {
     Map<Integer, Lead> all = new HashMap<>(leads);
-    all.computeIfPresent(trial, (_, lead) -> new Lead(lead.spec, lead.variations + 1));
+    all.computeIfPresent(trial, (_, lead) -> new Lead(lead.spec, lead.failed, lead.variations + 1));
     return new CodeReach(places, all);
   }
 }

@@ -164,7 +164,6 @@ class TrialSpaceTest {
             .flatMap(run -> Objects.requireNonNull(run.faults().script()).rounds().stream())
             .toList();
 
-    assertThat(trials).extracting(run -> run.cluster().topology()).contains(Topology.values());
     assertThat(trials).extracting(run -> run.cluster().groups()).contains(1, 2);
     assertThat(trials)
         .extracting(run -> run.load().workload())
@@ -183,6 +182,15 @@ class TrialSpaceTest {
     assertThat(trials).anyMatch(run -> run.cluster().logStart() > Integer.MAX_VALUE);
     assertThat(setting(trials, "enableAcceleratedRecovery"))
         .isGreaterThan(2 * setting(trials, "writeWithoutMmap"));
+  }
+
+  @Test
+  void shouldDrawEveryTopologyAndASingleBrokerMostOften() {
+    List<Topology> topologies =
+        draw(space(CodeChanges.NONE), 40).stream().map(run -> run.cluster().topology()).toList();
+
+    assertThat(topologies).contains(Topology.values());
+    assertThat(topologies).filteredOn(Topology.SINGLE::equals).hasSizeBetween(15, 28);
   }
 
   @ParameterizedTest

@@ -65,6 +65,9 @@ class BugSearchTest {
   private static final Symptom LOST =
       new Symptom(RunScenario.ANY_FAULT, "lost", "", LossPlace.NONE, Harm.PLAIN_LOSS);
 
+  private static final Symptom NOT_DURABLE =
+      new Symptom(RunScenario.ANY_FAULT, "not-durable", "", LossPlace.NONE, Harm.VIOLATION);
+
   private static final LineCoverage CHANGED =
       new LineCoverage(0, Map.of("store.Log", List.of(1, 2, 3, 4)), 0);
 
@@ -73,6 +76,7 @@ class BugSearchTest {
   private final List<RunSpec> made = new CopyOnWriteArrayList<>();
   private final Interruption interruption = new Interruption();
   private BiPredicate<String, RunSpec> loses = (_, run) -> hasBug(run);
+  private Symptom shown = LOST;
   private List<Occurrence> besideTheLoss = List.of();
   private @Nullable BuildName baseline;
   private Shard shard = new Shard(1, 1);
@@ -167,7 +171,7 @@ class BugSearchTest {
             FaultTrials.of("kill", 0, Optional.empty())),
         loses.test(system, run)
             ? Stream.concat(
-                    Stream.of(new Occurrence(LOST, 1, "1 is lost.")),
+                    Stream.of(new Occurrence(shown, 1, "1 is lost.")),
                     besideTheLoss.stream().filter(_ -> id.number() % 3 == 0))
                 .toList()
             : List.of());
@@ -381,6 +385,30 @@ class BugSearchTest {
         .singleElement()
         .matches(row -> row.key().attribution() == Attribution.INHERITED);
     assertThat(made).hasSize(4);
+  }
+
+  @Test
+  void shouldStopComparingASymptomThatEveryTrialInheritsUnlessItIsALoss() throws Exception {
+    baseline = OLD;
+    loses = (_, _) -> true;
+    shown = NOT_DURABLE;
+    assertThat(search(12, false).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSizeBetween(3, 5);
+
+    made.clear();
+    shown = LOST;
+    assertThat(search(24, false).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSize(12);
+  }
+
+  @Test
+  void shouldCompareASymptomAgainOnceATrialLacksIt() throws Exception {
+    baseline = OLD;
+    shown = NOT_DURABLE;
+    // Both builds fail the first five trials. Of the later ones, the fork fails every third.
+    loses = (system, run) -> run.seed() < 5_000 || (system.equals(FORK.system()) && hasBug(run));
+
+    assertThat(search(18, false).verdict()).isEqualTo(Verdict.FAIL);
   }
 
   @Test

@@ -8,6 +8,7 @@ import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.suite.search.CodeReach.Choice;
+import org.ordeal.suite.search.CodeReach.Lead;
 
 class CodeReachTest {
   private static final CodePlace HOT = new CodePlace("store/Log", "append", 7, 0);
@@ -17,18 +18,22 @@ class CodeReachTest {
     return RunSpec.of("durability").withSeed(number + 1);
   }
 
+  private static Lead passed(int number) {
+    return new Lead(trial(number), false, 0);
+  }
+
   /** Returns eight trials, of which only the first has passed the rare place. */
   private static CodeReach eightTrials(CodeReach first) {
     CodeReach reach = first;
     for (int number = 1; number < 8; number++) {
-      reach = reach.afterPass(Set.of(HOT), number, trial(number));
+      reach = reach.after(Set.of(HOT), number, passed(number));
     }
     return reach;
   }
 
   @Test
   void shouldChooseTheTrialOfARarePlaceAndForgetTheOthers() {
-    CodeReach reach = eightTrials(CodeReach.NONE.afterPass(Set.of(HOT, RARE), 0, trial(0)));
+    CodeReach reach = eightTrials(CodeReach.NONE.after(Set.of(HOT, RARE), 0, passed(0)));
 
     assertThat(reach.rarest(8)).contains(new Choice(0, trial(0), RARE));
     assertThat(reach.leads()).containsOnlyKeys(0, 7);
@@ -36,14 +41,21 @@ class CodeReachTest {
   }
 
   @Test
-  void shouldNotVaryATrialThatHadASymptom() {
-    assertThat(eightTrials(CodeReach.NONE.afterFailure(Set.of(HOT, RARE))).rarest(8)).isEmpty();
+  void shouldVaryATrialWithASymptomOnlyForLackOfAnother() {
+    Lead failed = new Lead(trial(8), true, 0);
+    CodeReach onlyFailed = eightTrials(CodeReach.NONE).after(Set.of(RARE), 8, failed);
+    CodeReach both =
+        eightTrials(CodeReach.NONE.after(Set.of(RARE), 0, passed(0)))
+            .after(Set.of(RARE), 8, failed);
+
+    assertThat(onlyFailed.rarest(9)).map(Choice::trial).contains(8);
+    assertThat(both.rarest(9)).map(Choice::trial).contains(0);
   }
 
   @Test
   void shouldGiveUpAPlaceThatNoVariationReachesUntilItIsRareAgain() {
     CodeReach reach =
-        eightTrials(CodeReach.NONE.afterPass(Set.of(RARE), 0, trial(0))).varied(0).varied(0);
+        eightTrials(CodeReach.NONE.after(Set.of(RARE), 0, passed(0))).varied(0).varied(0);
 
     assertThat(reach.rarest(10)).isEmpty();
     assertThat(reach.rarest(12)).isPresent();
