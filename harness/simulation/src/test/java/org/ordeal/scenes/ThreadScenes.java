@@ -1,7 +1,10 @@
 package org.ordeal.scenes;
 
+import java.io.File;
+import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +51,12 @@ public final class ThreadScenes {
       }
     }
     return order + " " + new Random().nextInt() + " " + UUID.randomUUID() + " " + System.nanoTime();
+  }
+
+  /** Returns the files, and a random number from after their making. */
+  public static Object makeTemporaryFiles() throws IOException {
+    File old = File.createTempFile("scene", ".so");
+    return old + " " + Files.createTempFile("scene", ".so") + " " + new Random().nextLong();
   }
 
   public static Object loseAnUpdate() {

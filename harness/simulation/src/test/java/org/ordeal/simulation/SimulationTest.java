@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,17 @@ class SimulationTest {
     }
     assertThat(other.result()).isNotEqualTo(warm.result());
     assertThat(other.fingerprint()).isNotEqualTo(warm.fingerprint());
+  }
+
+  @Test
+  void shouldLetNoTemporaryFileReachALaterTrial() throws IOException {
+    String[] first = jvm.play(ThreadScenes.class, "makeTemporaryFiles", 1).result().split(" ");
+    String[] again = jvm.play(ThreadScenes.class, "makeTemporaryFiles", 1).result().split(" ");
+
+    assertThat(again[2]).isEqualTo(first[2]);
+    assertThat(Stream.of(first[0], first[1], again[0], again[1]).map(Path::of))
+        .doesNotHaveDuplicates()
+        .allSatisfy(file -> assertThat(file).isAbsolute().doesNotExist());
   }
 
   @ParameterizedTest

@@ -36,6 +36,11 @@ public final class Guards {
     return thread != null && isSimulated(thread) && !thread.isVirtual();
   }
 
+  /** Returns whether a trial makes a temporary file in a folder that is not its own. */
+  public static boolean outlivesTrial(String prefix, String suffix, Object directory) {
+    return inTrial() && Mounts.find(directory.toString()) == null;
+  }
+
   public static boolean isOnDisk(Path path) {
     Mounts.TrialPath found = Mounts.find(path.toString());
     return found != null && found.disk() != null;
