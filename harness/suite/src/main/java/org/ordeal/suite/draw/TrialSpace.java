@@ -303,13 +303,15 @@ public final class TrialSpace {
         String.join(",", features.stream().distinct().sorted().map(Feature::label).toList());
     Integer bytes =
         application || random.nextBoolean() ? null : random.pick(List.of(64, 1_000, 4_096, 15_000));
-    Integer queues = random.nextBoolean() ? null : random.pick(List.of(1, 2, 8));
+    // Each queue has a reader, whose polls cost more than the sends. Few queues also roll sooner.
+    Integer queues = random.nextInt(4) == 0 ? null : random.pick(List.of(1, 1, 2, 2, 2, 8));
+    Integer topics = application || random.nextInt(3) == 0 ? null : 1;
     return new LoadSpec(
         application ? ApplicationWorkload.NAME : "durability",
         TIME,
         random.pick(List.of(20, 20, 50)),
         null,
-        new LoadShape(null, queues, bytes, application ? labels : null),
+        new LoadShape(topics, queues, bytes, application ? labels : null),
         false,
         null,
         null);
