@@ -66,6 +66,7 @@ final class FinalReader {
   private final TopicSetup topics;
   private final Map<List<?>, DeadOffsets> sources = new ConcurrentHashMap<>();
 
+  private final BeginningWatch beginnings = new BeginningWatch(BeginningWatch.PATIENCE);
   private final @Nullable ReadMarks marks;
   private final String readName;
   private final String endName;
@@ -284,6 +285,8 @@ final class FinalReader {
     long offset = first;
     long named = ends.named();
     long served = offset;
+    BeginningWatch.FirstOffset beginning =
+        () -> retrying(deadline, () -> wire.minOffset(node.address(), queue, REQUEST_MILLIS));
     while (true) {
       while (offset < named) {
         process.invoke(readName, queue.key(), node.node(), offset);
@@ -305,15 +308,16 @@ final class FinalReader {
         if (marks != null) {
           marks.read(queue, found);
         }
+        long next = found.isEmpty() ? offset : found.getFirst().getQueueOffset();
+        if (served == ends.min() && next > served) {
+          beginnings.await(beginning, next);
+        }
         served = found.isEmpty() ? served : found.getLast().getQueueOffset() + 1;
       }
       long now = retrying(deadline, () -> wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
       if (now <= named) {
         // The beginning may have expired while it was read.
-        first =
-            Math.max(
-                first,
-                retrying(deadline, () -> wire.minOffset(node.address(), queue, REQUEST_MILLIS)));
+        first = Math.max(first, beginning.ask());
         List<Object> read = List.of(first, Math.max(first, served));
         process.invoke(endName, queue.key(), node.node(), List.of(first, named));
         if (uncertain == null) {

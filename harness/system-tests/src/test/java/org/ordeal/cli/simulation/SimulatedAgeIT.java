@@ -72,6 +72,19 @@ class SimulatedAgeIT {
     assertThat(logFiles(trial)).isNotEmpty().doesNotContain(0L);
   }
 
+  /** The broker corrects its queues after it has deleted the first file, and again 10 s later. */
+  @Test
+  void shouldMissNothingThatHasExpiredBeforeItsQueueKnows() throws IOException {
+    SimulatedTrial trial =
+        run(
+            "\"topology\": \"single\", \"logStart\": 4294967295",
+            "\"workload\": \"durability\", \"shape\": {\"queues\": 1, \"messageBytes\": 15000}",
+            "[{\"fault\": \"log-expiry:all\", \"durationMillis\": 500}]");
+
+    assertThat(trial.results().verdict()).as(trial.command().output()).isEqualTo(Verdict.PASS);
+    assertThat(logFiles(trial)).isNotEmpty().allMatch(start -> start > 1L << 32);
+  }
+
   @Test
   void shouldFollowTheDelayedMessagesOfASlaveThatActsAsMaster() throws IOException {
     SimulatedTrial trial =
