@@ -5,8 +5,10 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.ordeal.simulation.files.Mounts;
+import org.ordeal.simulation.kernel.JdkThreads;
 import org.ordeal.simulation.kernel.Kernel;
 import org.ordeal.simulation.kernel.KernelReport;
 import org.ordeal.simulation.kernel.KernelSettings;
@@ -18,6 +20,9 @@ import org.ordeal.simulation.net.MemorySelectorProvider;
 
 /** A JVM that simulates: one trial after the other, all on one thread. There is one in a JVM. */
 public final class Simulation {
+
+  /** A cleaner of a program may be stuck, and must not stop all later trials. */
+  private static final Duration MAX_CLEANING = Duration.ofSeconds(5);
 
   /** Sends the output of a simulated thread to its process, and all other output to a stream. */
   private static final class ConsoleOfCaller extends OutputStream {
@@ -61,6 +66,7 @@ public final class Simulation {
    */
   public KernelReport run(
       KernelSettings settings, Path root, ProcessSetup first, SimulatedProcess.EntryPoint main) {
+    awaitCleaners();
     Kernel kernel = new Kernel(settings);
     MemoryNetwork.begin(kernel);
     Mounts.begin(root);
@@ -69,6 +75,22 @@ public final class Simulation {
     } finally {
       Mounts.end();
       MemoryNetwork.end();
+    }
+  }
+
+  /**
+   * Waits until the garbage of earlier trials is cleaned. A cleaner that held a lock of the JDK
+   * would make a simulated thread wait, and so change the order of threads.
+   */
+  private static void awaitCleaners() {
+    Runnable wait =
+        () -> {
+          while (JdkThreads.awaitCleaning()) {}
+        };
+    try {
+      var _ = Thread.ofPlatform().daemon().name("await-cleaners").start(wait).join(MAX_CLEANING);
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
     }
   }
 }

@@ -97,6 +97,10 @@ public final class JdkThreads {
   @Reaches("java/lang/ref/Reference.waitForReferencePendingList")
   public static native void awaitPendingReferences();
 
+  /** Waits for the next step of the JVM's cleaners; returns false at once if they have no work. */
+  @Reaches("java/lang/ref/Reference.waitForReferenceProcessing")
+  public static native boolean awaitCleaning();
+
   @Reaches("java/util/concurrent/CompletableFuture$DelayedExecutor.nanoDelay")
   public static native long delayNanos(Object delayedExecutor);
 
