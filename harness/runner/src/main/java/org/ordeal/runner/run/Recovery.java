@@ -107,7 +107,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
       progressing |= busy;
       String log = String.join("\n", node.lastLogLines(LOG_LINES));
       String message =
-          "%s did not serve again within %d s. Its last log lines:%n%s"
+          "%s did not serve again within %d s.%nIts last log lines:%n%s"
               .formatted(node.name(), timeout.toSeconds(), log);
       if (node.member().kind() == NodeKind.CLIENT) {
         harness = message;
@@ -150,9 +150,9 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
       // if a slave registers first. Routes that never come are found by the closing inspection.
       cluster.awaitRoutes(left(deadline));
     }
-    journal.write(
-        new RecoveryEnded(
-            unrecovered.isEmpty(), unrecovered, reasons.isEmpty() ? null : reasons.getFirst()));
+    // Log lines have the names of threads, which differ between two simulations of one seed.
+    String reason = reasons.stream().flatMap(String::lines).findFirst().orElse(null);
+    journal.write(new RecoveryEnded(unrecovered.isEmpty(), unrecovered, reason));
     return new RecoveryResult(
         unrecovered, reasons, Map.copyOf(lastLogs), ended, harness, progressing && !nodeEnded());
   }
