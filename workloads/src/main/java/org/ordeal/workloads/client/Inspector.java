@@ -330,6 +330,20 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
     }
   }
 
+  /** Returns the time at which the message at an offset was stored; -1 if there is none. */
+  private long storeTime(ServingNode node, Layout.Queue queue, long offset)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    try {
+      return at(node, queue, offset).map(MessageExt::getStoreTimestamp).orElse(-1L);
+    } catch (MQBrokerException refused) {
+      // For an offset that has expired, Apache's slave asks the reader to try again.
+      if (offset >= wire.minOffset(node.address(), queue, REQUEST_MILLIS)) {
+        throw refused;
+      }
+      return -1;
+    }
+  }
+
   /** Returns what a path leads to; null if the message or the broker lacks the path. */
   private @Nullable List<?> ask(
       ServingNode node, Layout.Queue queue, MessageExt message, Lookup path)
@@ -347,9 +361,7 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
               Map.of("queueId", queue.id(), "timestamp", message.getStoreTimestamp());
           RemotingCommand answer = call(node, queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, time);
           long offset = Long.parseLong(answer.getExtFields().get("offset"));
-          yield List.of(
-              at(node, queue, offset - 1).map(MessageExt::getStoreTimestamp).orElse(-1L),
-              at(node, queue, offset).map(MessageExt::getStoreTimestamp).orElse(-1L));
+          yield List.of(storeTime(node, queue, offset - 1), storeTime(node, queue, offset));
         }
       };
     } catch (MQBrokerException refused) {

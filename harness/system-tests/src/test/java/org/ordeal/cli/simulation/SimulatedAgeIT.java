@@ -72,12 +72,15 @@ class SimulatedAgeIT {
     assertThat(logFiles(trial)).isNotEmpty().doesNotContain(0L);
   }
 
-  /** The broker corrects its queues after it has deleted the first file, and again 10 s later. */
+  /**
+   * A broker corrects its queues after it has deleted the first file, and again 10 s later. A slave
+   * never says that an offset has expired.
+   */
   @Test
   void shouldMissNothingThatHasExpiredBeforeItsQueueKnows() throws IOException {
     SimulatedTrial trial =
         run(
-            "\"topology\": \"single\", \"logStart\": 4294967295",
+            "\"topology\": \"sync-master\", \"logStart\": 4294967295",
             "\"workload\": \"durability\", \"shape\": {\"queues\": 1, \"messageBytes\": 15000}",
             "[{\"fault\": \"log-expiry:all\", \"durationMillis\": 500}]");
 
