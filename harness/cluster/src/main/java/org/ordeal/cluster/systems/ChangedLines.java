@@ -150,8 +150,9 @@ public final class ChangedLines {
     int executed = 0;
     try {
       for (Path result : results) {
-        unrecorded += ExecutedCode.isIn(result) || load(result, records) ? 0 : 1;
-        simulated.addAll(ExecutedCode.of(result));
+        Optional<Set<CodePlace>> passed = ExecutedCode.of(result);
+        passed.ifPresent(simulated::addAll);
+        unrecorded += passed.isPresent() || load(result, records) ? 0 : 1;
       }
       for (ChangedClass type : classes) {
         List<IClassCoverage> parts = new ArrayList<>();

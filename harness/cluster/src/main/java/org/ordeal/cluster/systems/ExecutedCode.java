@@ -10,14 +10,15 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.ordeal.model.failure.EnvironmentException;
 
 /**
  * The file in which a simulated run lists the {@link CodePlace}s that it has passed, one on each
- * line. Only a run with watched classes has it. It is no evidence of the run's verdict.
+ * line. Only a run with watched classes has it, unless it broke off. It is no evidence of the run's
+ * verdict.
  */
 public final class ExecutedCode {
   private static final String FILE = "executed-code.txt.gz";
@@ -31,28 +32,17 @@ public final class ExecutedCode {
     }
   }
 
-  static boolean isIn(Path run) {
-    return Files.exists(run.resolve(FILE));
-  }
-
-  /**
-   * Returns the places that a run has passed; none if it has recorded nothing.
-   *
-   * @throws EnvironmentException if its file is unreadable
-   */
-  public static Set<CodePlace> of(Path run) {
-    if (!isIn(run)) {
-      return Set.of();
-    }
-    Path file = run.resolve(FILE);
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-      return new String(in.readAllBytes(), UTF_8)
-          .lines()
-          .map(CodePlace::parse)
-          .collect(toUnmodifiableSet());
-    } catch (IOException | IllegalArgumentException damaged) {
-      throw new EnvironmentException(
-          "Cannot read the recorded coverage in %s: %s.".formatted(file, damaged), damaged);
+  /** Returns the places that a run has passed; empty if its file is missing or damaged. */
+  public static Optional<Set<CodePlace>> of(Path run) {
+    try (InputStream file = Files.newInputStream(run.resolve(FILE));
+        InputStream in = new GZIPInputStream(file)) {
+      return Optional.of(
+          new String(in.readAllBytes(), UTF_8)
+              .lines()
+              .map(CodePlace::parse)
+              .collect(toUnmodifiableSet()));
+    } catch (IOException | IllegalArgumentException unrecorded) {
+      return Optional.empty();
     }
   }
 }

@@ -139,6 +139,10 @@ class ChangedLinesTest {
     assertThat(changes.classNames()).contains(log);
     assertThat(changes.coverage(List.of(run)))
         .isEqualTo(new LineCoverage(1, Map.of("store.Log", List.of(24)), 0));
+
+    Files.writeString(run.resolve("executed-code.txt.gz"), "cut short");
+    assertThat(changes.coverage(List.of(run)))
+        .isEqualTo(new LineCoverage(0, Map.of("store.Log", List.of(4, 24)), 1));
   }
 
   @Test

@@ -166,7 +166,7 @@ public final class BugSearch implements AutoCloseable {
     var _ = new Campaign<Boolean>(testbed).run(_ -> jobs(budget, listener));
     testbed.stopIfAsked();
     synchronized (this) {
-      if (uncompared.isEmpty() && state.effort().acknowledged() > 0) {
+      if (state.numbers().begun().isEmpty() && state.effort().acknowledged() > 0) {
         Documents.save(directory().resolve(SearchSubject.FILE), subject.asFinished());
       }
     }
@@ -212,7 +212,8 @@ public final class BugSearch implements AutoCloseable {
     SearchScenario scenario = SearchScenario.of(spec);
     TryResult result = store.make(request.build(), scenario, 0);
     Map<SymptomKey, SymptomWitness> symptoms = symptoms(number, spec, result, _ -> null);
-    Set<CodePlace> passed = ExecutedCode.of(directory().resolve(result.id().directory()));
+    Set<CodePlace> passed =
+        ExecutedCode.of(directory().resolve(result.id().directory())).orElse(Set.of());
     Set<CodePlace> changed = passed.stream().filter(trials::isChanged).collect(Collectors.toSet());
     if (comparison != null) {
       synchronized (this) {

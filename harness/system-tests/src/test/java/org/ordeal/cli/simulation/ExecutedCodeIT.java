@@ -56,7 +56,7 @@ class ExecutedCodeIT {
         .isNotEqualTo(plain.history())
         .hasSameBinaryContentAs(plain.history());
     assertThat(ExecutedCode.of(plain.path())).isEmpty();
-    assertThat(ExecutedCode.of(watched.path()))
+    assertThat(ExecutedCode.of(watched.path()).orElseThrow())
         .extracting(CodePlace::method)
         .contains("asyncPutMessage", "recoverAbnormally", "doReput")
         .doesNotContain("truncateDirtyFiles", "putMessagePositionInfo");

@@ -1,6 +1,7 @@
 package org.ordeal.cluster.simulation.host;
 
 import java.util.Set;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.ordeal.simulation.load.LoadPolicy;
 
@@ -33,7 +34,8 @@ public record WatchingPolicy(Set<String> classes) implements LoadPolicy {
   @Override
   public void adapt(ClassNode type) {
     RocketmqPolicy.BUILD.adapt(type);
-    if (classes.contains(type.name)) {
+    // The compiler's table for a switch has the line of a switch that may never run.
+    if (classes.contains(type.name) && (type.access & Opcodes.ACC_SYNTHETIC) == 0) {
       CodeProbes.addTo(type);
     }
   }

@@ -23,6 +23,7 @@ import org.ordeal.cluster.simulation.host.RocketmqPolicy;
 import org.ordeal.cluster.simulation.host.SimulatedLog;
 import org.ordeal.cluster.simulation.host.WatchingPolicy;
 import org.ordeal.cluster.simulation.worker.TrialOrder.OrderedBuild;
+import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.ExecutedCode;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.simulation.Simulation;
@@ -106,8 +107,10 @@ public final class WorkerMain {
       ProcessSetup setup = ProcessSetup.plain("harness", harness).withConsole(console);
       report = simulation.run(settings, ROOT, setup, () -> drive(order, harness));
     }
-    if (order.builds().stream().anyMatch(build -> !build.watched().isEmpty())) {
-      ExecutedCode.write(ROOT, CodeProbes.take());
+    List<CodePlace> passed = CodeProbes.take();
+    if (report.finished()
+        && order.builds().stream().anyMatch(build -> !build.watched().isEmpty())) {
+      ExecutedCode.write(ROOT, passed);
     }
     report.doubts().forEach(doubt -> send(DOUBT, doubt));
     send(
