@@ -111,7 +111,7 @@ final class FaultDraw {
 
   /**
    * Returns a script with a new round, more often after the others than between them: the new fault
-   * is to meet the state that they leave. A script of the greatest length also loses a round.
+   * is to meet the state that they leave. A long script also loses a round.
    *
    * @throws ImpossibleException if the cluster takes no fault that was drawn
    */
@@ -143,7 +143,7 @@ final class FaultDraw {
         || round.stream().anyMatch(step -> traits(step.request()).has(Trait.PAUSES_LOAD))) {
       return round;
     }
-    String millis = random.pick(List.of("2000", "5000", "12000"));
+    String millis = random.pick(List.of("2000", "2000", "5000", "12000"));
     Event after = ofThread ? Event.ACTIVE : Event.HEALED;
     var quiet = new ScriptStep("idle:clients", List.of(), after, "0", millis, null, List.of());
     return Stream.concat(round.stream(), Stream.of(quiet)).toList();
@@ -164,7 +164,7 @@ final class FaultDraw {
     }
     // Each error hits one of many places in a method, and a round costs less than a new cluster.
     return random.pick(
-        List.of(Collections.nCopies(4, IN_METHOD), random.shuffled(focus.faults()), List.of()));
+        List.of(Collections.nCopies(8, IN_METHOD), random.shuffled(focus.faults()), List.of()));
   }
 
   /** Adds a step to a round, if possible one of some preferred faults. */

@@ -134,7 +134,7 @@ class TrialSpaceTest {
           .isEqualTo(lead.cluster().withProperties(Map.of()));
       List<List<ScriptStep>> before = Objects.requireNonNull(lead.faults().script()).rounds();
       assertThat(Objects.requireNonNull(varied.faults().script()).rounds())
-          .hasSizeLessThanOrEqualTo(5)
+          .hasSizeLessThanOrEqualTo(Math.max(5, before.size()))
           .filteredOn(round -> !before.contains(round))
           .hasSizeLessThanOrEqualTo(1);
       otherSettings += varied.cluster().equals(lead.cluster()) ? 0 : 1;
