@@ -76,7 +76,7 @@ public record TryResult(
   }
 
   /** Returns the amount of a symptom; 0 if the try does not show it. */
-  long amount(Symptom symptom) {
+  public long amount(Symptom symptom) {
     return occurrences.stream()
         .filter(one -> one.symptom().equals(symptom))
         .mapToLong(Occurrence::amount)

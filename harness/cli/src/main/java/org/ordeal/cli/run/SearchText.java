@@ -140,9 +140,10 @@ final class SearchText {
               ? "No simulated trial has shown a symptom."
               : "The baseline has every symptom too.";
       case UNKNOWN ->
-          state.rows().stream().allMatch(row -> row.verdict() == Verdict.PASS)
+          state.effort().acknowledged() == 0
+                  && state.rows().stream().allMatch(row -> row.verdict() == Verdict.PASS)
               ? "No trial got as far as an acknowledged message."
-              : "No failure is certain, but some symptoms are undecided.";
+              : "No failure is certain, but some trials are undecided.";
     };
   }
 }

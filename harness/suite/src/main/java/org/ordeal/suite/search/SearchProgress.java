@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.history.Verdict;
@@ -107,11 +108,15 @@ public record SearchProgress(
         CodeReach.NONE);
   }
 
-  /** A search that has judged no message proves nothing. */
+  /**
+   * A search that has judged no message proves nothing. Nor does one with a trial that is only
+   * begun: an earlier call may have seen its symptom.
+   */
   public Verdict verdict() {
     Set<Verdict> all = rows.stream().map(SymptomRow::verdict).collect(Collectors.toSet());
     return Verdict.of(
-        all.contains(Verdict.FAIL), all.contains(Verdict.UNKNOWN) || effort.acknowledged == 0);
+        all.contains(Verdict.FAIL),
+        all.contains(Verdict.UNKNOWN) || effort.acknowledged == 0 || !numbers.begun().isEmpty());
   }
 
   Optional<SymptomRow> row(SymptomKey key) {
@@ -184,6 +189,13 @@ public record SearchProgress(
       sum = sum.with(new SymptomRow(best.key(), trials, best.witness(), best.shrunk()));
     }
     return sum;
+  }
+
+  /** Adds the rows that only another copy of a shard has. Its variations were other trials. */
+  SearchProgress withRowsOf(SearchProgress copy) {
+    return withRows(
+        Stream.concat(rows.stream(), copy.rows.stream().filter(one -> row(one.key()).isEmpty()))
+            .toList());
   }
 
   /** Adds a row, or replaces the row with its key. */

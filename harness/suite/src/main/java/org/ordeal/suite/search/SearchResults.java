@@ -69,7 +69,7 @@ public record SearchResults(
             .toList());
   }
 
-  /** Of two copies of a shard, the one that got further counts. */
+  /** Of two copies of a shard, the one that got further counts, and the symptoms of both. */
   private static SearchResults sum(SearchSubject subject, List<Path> directories) {
     Map<Integer, Path> shards = new TreeMap<>();
     for (Path one : directories) {
@@ -80,12 +80,14 @@ public record SearchResults(
               Comparator.comparingInt((Path copy) -> stateIn(copy).effort().trials())
                   .thenComparing(copy -> subjectIn(copy).finished())));
     }
-    return new SearchResults(
-        subject,
+    SearchProgress sum =
         shards.values().stream()
             .map(SearchResults::stateIn)
             .reduce(SearchProgress::merged)
-            .orElseGet(() -> SearchProgress.before(LineCoverage.NONE)),
+            .orElseGet(() -> SearchProgress.before(LineCoverage.NONE));
+    return new SearchResults(
+        subject,
+        directories.stream().map(SearchResults::stateIn).reduce(sum, SearchProgress::withRowsOf),
         IntStream.rangeClosed(1, subject.shard().of())
             .boxed()
             .filter(

@@ -1,15 +1,14 @@
 package org.ordeal.suite.search;
 
-import com.google.common.collect.Sets;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.BuildComparison;
 import org.ordeal.gate.Harm;
@@ -29,18 +28,27 @@ final class TrialComparison {
   /** Trials of a cluster that must all have an inherited symptom, before it is taken as a given. */
   private static final int TRIALS_FOR_A_CONSTANT = 3;
 
+  /** One of so many trials is compared all the same: the baseline may lack the symptom at times. */
+  private static final int COMPARED_ONE_IN = 4;
+
   /**
-   * The symptoms that every trial of one cluster has inherited, as each trial of Apache's DLedger
-   * with SYNC_FLUSH acknowledges too early. Comparing them would double the cost of each trial.
+   * The symptoms that every trial of one cluster had, and every try of the baseline too, as
+   * Apache's DLedger with SYNC_FLUSH always acknowledges too early. Comparing them would double the
+   * cost of each trial.
+   *
+   * @param sizes the largest on the baseline, for each symptom
    */
-  private record Constants(int trials, Set<Symptom> symptoms) {
+  private record Constants(int trials, Map<Symptom, Double> sizes) {
     Constants and(Constants later) {
-      return new Constants(
-          trials + later.trials, Set.copyOf(Sets.intersection(symptoms, later.symptoms)));
+      Map<Symptom, Double> both = new HashMap<>(Maps.filterKeys(sizes, later.sizes::containsKey));
+      both.replaceAll((symptom, size) -> Math.max(size, later.sizes.getOrDefault(symptom, 0.0)));
+      return new Constants(trials + later.trials, both);
     }
 
-    boolean has(Symptom symptom) {
-      return trials >= TRIALS_FOR_A_CONSTANT && symptoms.contains(symptom);
+    boolean explain(Symptom symptom, long size) {
+      return trials >= TRIALS_FOR_A_CONSTANT
+          && trials % COMPARED_ONE_IN != 0
+          && size <= 2 * sizes.getOrDefault(symptom, 0.0);
     }
   }
 
@@ -75,33 +83,36 @@ final class TrialComparison {
       throws InterruptedException {
     var ofTrial = new BuildComparison((number + 1) * symptoms.size(), scenario.repetition());
     Constants constants =
-        constantsByCluster.getOrDefault(scenario.cluster(), new Constants(0, Set.of()));
+        constantsByCluster.getOrDefault(scenario.cluster(), new Constants(0, Map.of()));
     var tries = new TrialTries(scenario, first);
-    Map<Symptom, Attribution> answers = new HashMap<>();
+    Map<Symptom, Attribution> answers = new LinkedHashMap<>();
+    Map<Symptom, BuildComparison> open = new LinkedHashMap<>();
     for (Symptom symptom : symptoms) {
-      boolean worse = answers.values().stream().anyMatch(Attribution::isWorse);
-      BuildComparison comparison =
-          ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values()));
-      Attribution answer =
-          constants.has(symptom) ? Attribution.INHERITED : tries.attribute(comparison, symptom);
-      while (answer == Attribution.NEEDS_TRIALS && !worse && budget.hasTime()) {
-        tries.add(comparison, symptom);
-        answer = tries.attribute(comparison, symptom);
-      }
-      if (!worse || answer != Attribution.NEEDS_TRIALS) {
-        answers.put(symptom, answer);
+      if (constants.explain(symptom, first.amount(symptom))) {
+        answers.put(symptom, Attribution.INHERITED);
+      } else {
+        open.put(
+            symptom,
+            ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values())));
       }
     }
-    constantsByCluster.merge(
-        scenario.cluster(), new Constants(1, inherited(answers)), Constants::and);
+    while (true) {
+      // Each try serves all symptoms, and a later one may have its answer sooner.
+      open.forEach(
+          (symptom, comparison) -> answers.put(symptom, tries.attribute(comparison, symptom)));
+      open.keySet().removeIf(symptom -> answers.get(symptom) != Attribution.NEEDS_TRIALS);
+      if (answers.values().stream().anyMatch(Attribution::isWorse)) {
+        answers.keySet().removeAll(open.keySet());
+        break;
+      }
+      if (open.isEmpty() || !budget.hasTime()) {
+        break;
+      }
+      Map.Entry<Symptom, BuildComparison> next = open.entrySet().iterator().next();
+      tries.add(next.getValue(), next.getKey());
+    }
+    constantsByCluster.merge(scenario.cluster(), tries.constants(answers), Constants::and);
     return answers;
-  }
-
-  /** The loss of a plain message is always compared, since it may have grown. */
-  private static Set<Symptom> inherited(Map<Symptom, Attribution> answers) {
-    return answers.keySet().stream()
-        .filter(one -> answers.get(one) == Attribution.INHERITED && one.harm() != Harm.PLAIN_LOSS)
-        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** The tries of one trial on both builds. */
@@ -117,6 +128,21 @@ final class TrialComparison {
 
     Attribution attribute(BuildComparison comparison, Symptom symptom) {
       return comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom));
+    }
+
+    /** The loss of a plain message is never taken as a given. */
+    Constants constants(Map<Symptom, Attribution> answers) {
+      Map<Symptom, Double> sizes = new HashMap<>();
+      answers.forEach(
+          (symptom, answer) -> {
+            Samples old = Samples.of(earlier, symptom);
+            if (answer == Attribution.INHERITED
+                && old.hits() == old.size()
+                && symptom.harm() != Harm.PLAIN_LOSS) {
+              sizes.put(symptom, old.median());
+            }
+          });
+      return new Constants(1, sizes);
     }
 
     /** Makes the try that the comparison wants next. */

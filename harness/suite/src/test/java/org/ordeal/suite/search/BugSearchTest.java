@@ -77,6 +77,7 @@ class BugSearchTest {
   private final Interruption interruption = new Interruption();
   private BiPredicate<String, RunSpec> loses = (_, run) -> hasBug(run);
   private Symptom shown = LOST;
+  private ToIntFunction<RunSpec> size = _ -> 1;
   private List<Occurrence> besideTheLoss = List.of();
   private @Nullable BuildName baseline;
   private Shard shard = new Shard(1, 1);
@@ -171,7 +172,7 @@ class BugSearchTest {
             FaultTrials.of("kill", 0, Optional.empty())),
         loses.test(system, run)
             ? Stream.concat(
-                    Stream.of(new Occurrence(shown, 1, "1 is lost.")),
+                    Stream.of(new Occurrence(shown, size.applyAsInt(run), "1 is lost.")),
                     besideTheLoss.stream().filter(_ -> id.number() % 3 == 0))
                 .toList()
             : List.of());
@@ -393,12 +394,47 @@ class BugSearchTest {
     loses = (_, _) -> true;
     shown = NOT_DURABLE;
     assertThat(search(12, false).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSizeBetween(3, 5);
+    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSizeBetween(3, 9);
 
     made.clear();
     shown = LOST;
     assertThat(search(24, false).verdict()).isEqualTo(Verdict.PASS);
     assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSize(12);
+  }
+
+  @Test
+  void shouldFindThatTheBaselineLacksASymptomThatEveryTrialHas() throws Exception {
+    baseline = OLD;
+    shown = NOT_DURABLE;
+    loses = (system, run) -> system.equals(FORK.system()) || run.seed() < 5_000;
+
+    assertThat(search(18, false).verdict()).isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
+  void shouldCompareASymptomThatEveryTrialHasIfItIsLarger() throws Exception {
+    baseline = OLD;
+    shown = NOT_DURABLE;
+    loses = (_, _) -> true;
+    size = run -> run.system().equals(FORK.system()) && run.seed() / 1_000 == 7 ? 100 : 1;
+
+    assertThat(search(9, false).rows())
+        .anyMatch(row -> row.key().attribution() == Attribution.LARGER);
+  }
+
+  @Test
+  void shouldKeepTheSymptomOfAShorterCopyOfAShard() throws Exception {
+    Path both = store;
+    store = both.resolve("short");
+    var _ = search(2, false);
+    store = both.resolve("long");
+    loses = (_, _) -> false;
+    var _ = search(5, false);
+
+    SearchProgress merged = SearchResults.merged(List.of(both)).state();
+
+    assertThat(merged.effort().trials()).isEqualTo(5);
+    assertThat(merged.verdict()).isEqualTo(Verdict.FAIL);
   }
 
   @Test
@@ -454,6 +490,11 @@ class BugSearchTest {
       assertThat(search.state().rows()).hasSize(1);
     }
 
+    try (BugSearch idle = open()) {
+      idle.run(new SearchBudget(Instant.MIN, 3, false), (_, _) -> {});
+      SearchProgress judged = idle.state().plus(new SearchProgress.SearchEffort(1, 1, 100, 1, 0));
+      assertThat(judged.verdict()).as("with a trial only begun").isEqualTo(Verdict.UNKNOWN);
+    }
     drawn = _ -> trial(0); // A later call may vary other leads.
     SearchProgress state = search(3, false);
 
