@@ -25,7 +25,10 @@ import org.ordeal.simulation.kernel.ProcessClock;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.Tripwire;
 
-/** Threads, clocks and processes. */
+/**
+ * Threads, clocks and processes. Each sleep is in virtual time: it is under test, and takes no real
+ * time.
+ */
 public final class ThreadScenes {
   private static final List<String> NAMES = new ArrayList<>();
 

@@ -15,35 +15,35 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 final class BeginningWatch {
 
   /** More than one round of the task, with the default {@code cleanResourceInterval}. */
-  static final Duration PATIENCE = Duration.ofSeconds(12);
+  static final Duration TIMEOUT = Duration.ofSeconds(12);
 
-  private static final long LOOKS = 24;
+  private static final long POLLS = 24;
 
   /** Asks a node for the first offset of a queue. */
   interface FirstOffset {
     long ask() throws RemotingException, MQBrokerException, InterruptedException;
   }
 
-  private final Duration patience;
+  private final Duration timeout;
 
   private OptionalLong firstWaitNanos = OptionalLong.empty();
 
-  BeginningWatch(Duration patience) {
-    this.patience = patience;
+  BeginningWatch(Duration timeout) {
+    this.timeout = timeout;
   }
 
-  /** Returns once a node names an offset as the first of a queue, or the patience is used up. */
+  /** Returns once a node names an offset as the first of a queue, or the timeout has passed. */
   void await(FirstOffset named, long firstServed)
       throws RemotingException, MQBrokerException, InterruptedException {
-    while (named.ask() < firstServed && hasPatience()) {
-      Thread.sleep(patience.dividedBy(LOOKS));
+    while (named.ask() < firstServed && hasTimeLeft()) {
+      Thread.sleep(timeout.dividedBy(POLLS));
     }
   }
 
   /** One round of the task moves all queues, so they share the time from the first wait on. */
-  private synchronized boolean hasPatience() {
+  private synchronized boolean hasTimeLeft() {
     long now = System.nanoTime();
     firstWaitNanos = OptionalLong.of(firstWaitNanos.orElse(now));
-    return now - firstWaitNanos.getAsLong() < patience.toNanos();
+    return now - firstWaitNanos.getAsLong() < timeout.toNanos();
   }
 }

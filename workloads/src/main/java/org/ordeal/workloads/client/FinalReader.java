@@ -66,7 +66,7 @@ final class FinalReader {
   private final TopicSetup topics;
   private final Map<List<?>, DeadOffsets> sources = new ConcurrentHashMap<>();
 
-  private final BeginningWatch beginnings = new BeginningWatch(BeginningWatch.PATIENCE);
+  private final BeginningWatch beginnings = new BeginningWatch(BeginningWatch.TIMEOUT);
   private final @Nullable ReadMarks marks;
   private final String readName;
   private final String endName;

@@ -11,7 +11,7 @@ class BeginningWatchTest {
 
   @Test
   void shouldWaitUntilTheNodeNamesTheFirstOffsetThatItServes() throws Exception {
-    new BeginningWatch(BeginningWatch.PATIENCE)
+    new BeginningWatch(BeginningWatch.TIMEOUT)
         .await(() -> looks.incrementAndGet() < 2 ? 26 : 95, 95);
 
     assertThat(looks).hasValue(2);

@@ -72,7 +72,7 @@ public final class StoreCheckOptions {
     } else if (plan != null) {
       Stream.concat(plan.lines().stream(), advice.stream()).forEach(out::println);
     } else if (all.stream().allMatch(Verdict.PASS::equals)) {
-      out.println("The check found no reason not to start the broker.");
+      out.println("The check found no damage that keeps a broker from starting.");
     }
     out.flush();
     return Verdict.of(all.contains(Verdict.FAIL), all.contains(Verdict.UNKNOWN));

@@ -115,8 +115,8 @@ final class FaultDraw {
    *
    * @throws ImpossibleException if the cluster takes no fault that was drawn
    */
-  FaultScript varied(FaultScript lead) {
-    List<List<ScriptStep>> rounds = new ArrayList<>(lead.rounds());
+  FaultScript varied(FaultScript parent) {
+    List<List<ScriptStep>> rounds = new ArrayList<>(parent.rounds());
     if (rounds.size() >= MAX_ROUNDS) {
       rounds.remove(random.nextInt(rounds.size()));
     }

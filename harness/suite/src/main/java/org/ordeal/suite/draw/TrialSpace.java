@@ -145,12 +145,12 @@ public final class TrialSpace {
    *
    * @param number of the new trial among those of the seed
    */
-  public Optional<RunSpec> vary(RunSpec lead, CodePlace place, long seed, int number) {
+  public Optional<RunSpec> vary(RunSpec parent, CodePlace place, long seed, int number) {
     SeededRandom trial = new SeededRandom(seed).split("variation " + number);
     Focus focus = changes.methodOf(place).map(one -> Focus.on(one, trial)).orElse(Focus.NONE);
     for (int attempt = 1; attempt <= MAX_VARIATIONS; attempt++) {
       try {
-        return Optional.of(vary(lead, focus, trial.split("attempt " + attempt)));
+        return Optional.of(vary(parent, focus, trial.split("attempt " + attempt)));
       } catch (OrdealException impossible) {
         // The new part contradicts an old one: draw another.
       }
@@ -158,19 +158,19 @@ public final class TrialSpace {
     return Optional.empty();
   }
 
-  private RunSpec vary(RunSpec lead, Focus focus, SeededRandom random) {
-    RunSpec run = lead.withSeed(random.between(1, 1L << 30));
+  private RunSpec vary(RunSpec parent, Focus focus, SeededRandom random) {
+    RunSpec run = parent.withSeed(random.between(1, 1L << 30));
     if (random.nextInt(3) > 0) {
-      run = withProperties(run, variedSettings(lead, focus, random.split("settings")));
+      run = withProperties(run, variedSettings(parent, focus, random.split("settings")));
     }
-    if (run.cluster().equals(lead.cluster()) || random.nextBoolean()) {
+    if (run.cluster().equals(parent.cluster()) || random.nextBoolean()) {
       FaultScript script =
           new FaultDraw(run, focus, random.split("faults"))
-              .varied(Objects.requireNonNull(lead.faults().script()));
+              .varied(Objects.requireNonNull(parent.faults().script()));
       run = run.withFaults(FaultSpec.of(script, run.faults().recovery(), Pace.EAGER));
     }
     RunPlan plan = Testbed.plan(run);
-    if (destroys(plan) && !destroys(Testbed.plan(lead))) {
+    if (destroys(plan) && !destroys(Testbed.plan(parent))) {
       Map<String, String> properties = new TreeMap<>(run.cluster().properties());
       properties.computeIfPresent(QUEUE_FILES, (key, _) -> smallestStore(plan.traits()).get(key));
       properties.putAll(limits.properties);
@@ -180,14 +180,14 @@ public final class TrialSpace {
     return run;
   }
 
-  /** Keeps most settings of a lead, since any of them may be what took it to its rare place. */
-  private Map<String, String> variedSettings(RunSpec lead, Focus focus, SeededRandom random) {
-    Set<String> fixed = new HashSet<>(lead.cluster().topology().hardened().keySet());
+  /** Keeps most settings of a parent, since any of them may be what took it to its rare place. */
+  private Map<String, String> variedSettings(RunSpec parent, Focus focus, SeededRandom random) {
+    Set<String> fixed = new HashSet<>(parent.cluster().topology().hardened().keySet());
     fixed.add(ACTING_MASTER);
     fixed.addAll(companions(ACTING_MASTER).keySet());
-    RunPlan plan = Testbed.plan(lead);
+    RunPlan plan = Testbed.plan(parent);
     fixed.addAll(smallestStore(plan.traits()).keySet());
-    Map<String, String> properties = new TreeMap<>(lead.cluster().properties());
+    Map<String, String> properties = new TreeMap<>(parent.cluster().properties());
     settings.stream()
         .map(Setting::name)
         .filter(name -> !fixed.contains(name) && random.split("drop " + name).nextInt(8) == 0)
@@ -258,9 +258,8 @@ public final class TrialSpace {
   }
 
   /**
-   * A trial of a group costs about five times as much as one of a single broker, since more of them
-   * must be repeated on a baseline too. So a single broker gets most trials, and about half of the
-   * time, unless the focus needs replicas.
+   * A group costs several times as much as a single broker, and more of its trials must be repeated
+   * on a baseline. So a single broker gets most trials, unless the focus needs replicas.
    */
   private Servers cluster(Focus focus, SeededRandom random) {
     List<Topology> usual =

@@ -27,8 +27,11 @@ import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.Standing;
 import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.ledger.ResultScan;
@@ -265,7 +268,7 @@ public final class ReleaseGate {
         builds.stream()
             .filter(one -> one.build.system().equals(request.system()))
             .flatMap(one -> one.tries(BuildRole.CANDIDATE).stream())
-            .filter(one -> one.state() == TryState.COMPLETE)
+            .filter(one -> last && countsForCoverage(one))
             .map(one -> Path.of(one.id().directory()))
             .toList();
     List<BuildName> leftOut =
@@ -281,6 +284,14 @@ public final class ReleaseGate {
             .toList();
     return new GateReport(
         request, answers, leftOut, remarks, last ? coverage.apply(complete) : null);
+  }
+
+  /** The simulated try of a search is complete whatever its verdict, so that is read too. */
+  private static boolean countsForCoverage(TryResult result) {
+    return result.state() == TryState.COMPLETE
+        && (result.history().isEmpty()
+            || new RunDirectory(Path.of(result.id().directory())).readResults().verdict()
+                != Verdict.UNKNOWN);
   }
 
   /** The decision on one build, and the checks of its figures by rule. */

@@ -38,7 +38,7 @@ import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.release.DefectLabels;
 import org.ordeal.suite.search.CodeReach.Choice;
-import org.ordeal.suite.search.CodeReach.Lead;
+import org.ordeal.suite.search.CodeReach.Parent;
 import org.ordeal.suite.search.SearchProgress.SearchEffort;
 import org.ordeal.suite.search.SearchStore.TryMaker;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
@@ -215,7 +215,7 @@ public final class BugSearch implements AutoCloseable {
     Set<CodePlace> passed =
         ExecutedCode.of(directory().resolve(result.id().directory())).orElse(Set.of());
     Set<CodePlace> changed = passed.stream().filter(trials::isChanged).collect(Collectors.toSet());
-    if (comparison != null) {
+    if (comparison != null && !symptoms.isEmpty()) {
       synchronized (this) {
         uncompared.put(number, symptoms(number, spec, result, _ -> Attribution.NEEDS_TRIALS));
       }
@@ -236,11 +236,11 @@ public final class BugSearch implements AutoCloseable {
       uncompared.remove(number);
       begun.remove(number);
       // The variations of a new failure would only find it again.
-      boolean leads =
+      boolean mayBeVaried =
           symptoms.keySet().stream().allMatch(key -> key.attribution() == Attribution.INHERITED);
       CodeReach reach =
-          leads
-              ? state.reach().after(changed, number, new Lead(spec, !symptoms.isEmpty(), 0))
+          mayBeVaried
+              ? state.reach().after(changed, number, new Parent(spec, !symptoms.isEmpty(), 0))
               : state.reach();
       update(
           state
@@ -254,21 +254,24 @@ public final class BugSearch implements AutoCloseable {
     return true;
   }
 
-  /** Returns the trial of a number. Half of them vary the lead of a rare place, if there is one. */
+  /**
+   * Returns the trial of a number. Half of them vary the parent of a rare place, if there is one.
+   */
   private synchronized RunSpec begin(int number) {
     begun.add(number);
     RunSpec earlier = state.numbers().begun().get(number);
     if (earlier != null) {
       return earlier;
     }
-    Optional<Choice> lead =
+    Optional<Choice> parent =
         new SeededRandom(request.seed()).split("varies " + number).nextBoolean()
             ? state.reach().rarest(state.effort().trials())
             : Optional.empty();
     RunSpec spec =
-        lead.flatMap(one -> trials.vary(one.spec(), one.place(), number))
+        parent
+            .flatMap(one -> trials.vary(one.spec(), one.place(), number))
             .orElseGet(() -> trials.draw(number));
-    CodeReach reach = lead.map(one -> state.reach().varied(one.trial())).orElse(state.reach());
+    CodeReach reach = parent.map(one -> state.reach().varied(one.trial())).orElse(state.reach());
     state = state.begin(number, spec).with(reach);
     store.save(state);
     return spec;

@@ -19,9 +19,9 @@ import org.ordeal.model.run.RunSpec;
  * "FairFuzz", 2018). Immutable.
  *
  * @param places by the text of their {@link CodePlace}
- * @param leads the trials that some place names, by number
+ * @param parents the trials that some place names, by number
  */
-public record CodeReach(Map<String, PlaceReach> places, Map<Integer, Lead> leads) {
+public record CodeReach(Map<String, PlaceReach> places, Map<Integer, Parent> parents) {
   static final CodeReach NONE = new CodeReach(Map.of(), Map.of());
 
   /** A place is rare if at most one of so many trials has passed it. */
@@ -30,9 +30,9 @@ public record CodeReach(Map<String, PlaceReach> places, Map<Integer, Lead> leads
   /**
    * The trials that have passed one place.
    *
-   * @param lead the number of the last that had no symptom, or else of the last
+   * @param parent the number of the last that had no symptom, or else of the last
    */
-  public record PlaceReach(int trials, int lead) {}
+  public record PlaceReach(int trials, int parent) {}
 
   /**
    * A trial that can be varied.
@@ -40,40 +40,43 @@ public record CodeReach(Map<String, PlaceReach> places, Map<Integer, Lead> leads
    * @param failed whether it had a symptom, which the baseline has too
    * @param variations those that were begun
    */
-  public record Lead(RunSpec spec, boolean failed, int variations) {}
+  public record Parent(RunSpec spec, boolean failed, int variations) {}
 
   /** A trial to vary, and the rare place for which it was chosen. */
   record Choice(int trial, RunSpec spec, CodePlace place) {}
 
   public CodeReach {
     places = Collections.unmodifiableMap(new TreeMap<>(places));
-    leads = Collections.unmodifiableMap(new TreeMap<>(leads));
+    parents = Collections.unmodifiableMap(new TreeMap<>(parents));
   }
 
-  /** Counts the places of a trial, and makes it their lead, unless it failed and theirs did not. */
-  CodeReach after(Set<CodePlace> passed, int trial, Lead made) {
+  /**
+   * Counts the places of a trial, and makes it their parent, unless it failed and theirs did not.
+   */
+  CodeReach after(Set<CodePlace> passed, int trial, Parent made) {
     Map<String, PlaceReach> all = new HashMap<>(places);
     for (CodePlace place : passed) {
       all.merge(
           place.toString(),
           new PlaceReach(1, trial),
           (old, _) ->
-              new PlaceReach(old.trials + 1, made.failed && !lead(old).failed ? old.lead : trial));
+              new PlaceReach(
+                  old.trials + 1, made.failed && !parent(old).failed ? old.parent : trial));
     }
-    Map<Integer, Lead> needed = new HashMap<>(leads);
+    Map<Integer, Parent> needed = new HashMap<>(parents);
     needed.put(trial, made);
     needed
         .keySet()
-        .retainAll(all.values().stream().map(PlaceReach::lead).collect(Collectors.toSet()));
+        .retainAll(all.values().stream().map(PlaceReach::parent).collect(Collectors.toSet()));
     return new CodeReach(all, needed);
   }
 
-  private Lead lead(PlaceReach place) {
-    return Objects.requireNonNull(leads.get(place.lead));
+  private Parent parent(PlaceReach place) {
+    return Objects.requireNonNull(parents.get(place.parent));
   }
 
   /**
-   * Returns the lead of the rarest place; empty if no place is rare.
+   * Returns the parent of the rarest place; empty if no place is rare.
    *
    * @param trials the number of all trials so far
    */
@@ -84,23 +87,24 @@ public record CodeReach(Map<String, PlaceReach> places, Map<Integer, Lead> leads
         .map(
             place ->
                 new Choice(
-                    place.getValue().lead,
-                    lead(place.getValue()).spec,
+                    place.getValue().parent,
+                    parent(place.getValue()).spec,
                     CodePlace.parse(place.getKey())));
   }
 
   /**
    * Each variation counts as a pass, so a place that no variation reaches again does not take all
-   * of them. A lead that has failed comes later: its variations may need the baseline too.
+   * of them. A parent that has failed comes later: its variations may need the baseline too.
    */
   private int uses(PlaceReach place) {
-    return place.trials + lead(place).variations + (lead(place).failed ? 1 : 0);
+    return place.trials + parent(place).variations + (parent(place).failed ? 1 : 0);
   }
 
-  /** Counts a variation of a lead. */
+  /** Counts a variation of a parent. */
   CodeReach varied(int trial) {
-    Map<Integer, Lead> all = new HashMap<>(leads);
-    all.computeIfPresent(trial, (_, lead) -> new Lead(lead.spec, lead.failed, lead.variations + 1));
+    Map<Integer, Parent> all = new HashMap<>(parents);
+    all.computeIfPresent(
+        trial, (_, parent) -> new Parent(parent.spec, parent.failed, parent.variations + 1));
     return new CodeReach(places, all);
   }
 }

@@ -46,7 +46,7 @@ public record SearchProgress(
    * @param next the number of the first trial that is not done
    * @param ahead later trials that are done
    * @param begun trials that are not done. A later call must make the same, although it would now
-   *     vary other leads: their symptoms may be waiting for a comparison
+   *     vary other parents: their symptoms may be waiting for a comparison
    */
   public record TrialNumbers(int next, Set<Integer> ahead, Map<Integer, RunSpec> begun) {
     static final TrialNumbers NONE = new TrialNumbers(0, Set.of(), Map.of());

@@ -1,9 +1,7 @@
 package org.ordeal.suite.search;
 
-import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.BuildComparison;
-import org.ordeal.gate.Harm;
 import org.ordeal.gate.Samples;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -25,41 +22,12 @@ import org.ordeal.suite.trial.SearchScenario;
  */
 final class TrialComparison {
 
-  /** Trials of a cluster that must all have an inherited symptom, before it is taken as a given. */
-  private static final int TRIALS_FOR_A_CONSTANT = 3;
-
-  /** One of so many trials is compared all the same: the baseline may lack the symptom at times. */
-  private static final int COMPARED_ONE_IN = 4;
-
-  /**
-   * The symptoms that every trial of one cluster had, and every try of the baseline too, as
-   * Apache's DLedger with SYNC_FLUSH always acknowledges too early. Comparing them would double the
-   * cost of each trial.
-   *
-   * @param sizes the largest on the baseline, for each symptom
-   */
-  private record Constants(int trials, Map<Symptom, Double> sizes) {
-    Constants and(Constants later) {
-      Map<Symptom, Double> both = new HashMap<>(Maps.filterKeys(sizes, later.sizes::containsKey));
-      both.replaceAll((symptom, size) -> Math.max(size, later.sizes.getOrDefault(symptom, 0.0)));
-      return new Constants(trials + later.trials, both);
-    }
-
-    boolean explain(Symptom symptom, long size) {
-      return trials >= TRIALS_FOR_A_CONSTANT
-          && trials % COMPARED_ONE_IN != 0
-          && size <= 2 * sizes.getOrDefault(symptom, 0.0);
-    }
-  }
-
   private final BuildName build;
   private final BuildName baseline;
   private final SearchStore store;
 
   /** The first try of the baseline for each cluster and symptom. */
   private final Map<List<Object>, TryResult> precedents = new ConcurrentHashMap<>();
-
-  private final Map<String, Constants> constantsByCluster = new ConcurrentHashMap<>();
 
   TrialComparison(BuildName build, BuildName baseline, SearchStore store) {
     this.build = build;
@@ -70,7 +38,7 @@ final class TrialComparison {
   /**
    * Repeats a trial with other seeds on both builds, until each symptom has its answer or the time
    * is up. After a regression it makes no further try, and leaves out the symptoms that would need
-   * one. Must be called for each trial, also if it has no symptom.
+   * one.
    *
    * @param number of the trial; it shares the budget of false alarms with all trials before it
    */
@@ -82,19 +50,12 @@ final class TrialComparison {
       SearchBudget budget)
       throws InterruptedException {
     var ofTrial = new BuildComparison((number + 1) * symptoms.size(), scenario.repetition());
-    Constants constants =
-        constantsByCluster.getOrDefault(scenario.cluster(), new Constants(0, Map.of()));
     var tries = new TrialTries(scenario, first);
     Map<Symptom, Attribution> answers = new LinkedHashMap<>();
     Map<Symptom, BuildComparison> open = new LinkedHashMap<>();
     for (Symptom symptom : symptoms) {
-      if (constants.explain(symptom, first.amount(symptom))) {
-        answers.put(symptom, Attribution.INHERITED);
-      } else {
-        open.put(
-            symptom,
-            ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values())));
-      }
+      open.put(
+          symptom, ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values())));
     }
     while (true) {
       // Each try serves all symptoms, and a later one may have its answer sooner.
@@ -111,7 +72,6 @@ final class TrialComparison {
       Map.Entry<Symptom, BuildComparison> next = open.entrySet().iterator().next();
       tries.add(next.getValue(), next.getKey());
     }
-    constantsByCluster.merge(scenario.cluster(), tries.constants(answers), Constants::and);
     return answers;
   }
 
@@ -128,21 +88,6 @@ final class TrialComparison {
 
     Attribution attribute(BuildComparison comparison, Symptom symptom) {
       return comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom));
-    }
-
-    /** The loss of a plain message is never taken as a given. */
-    Constants constants(Map<Symptom, Attribution> answers) {
-      Map<Symptom, Double> sizes = new HashMap<>();
-      answers.forEach(
-          (symptom, answer) -> {
-            Samples old = Samples.of(earlier, symptom);
-            if (answer == Attribution.INHERITED
-                && old.hits() == old.size()
-                && symptom.harm() != Harm.PLAIN_LOSS) {
-              sizes.put(symptom, old.median());
-            }
-          });
-      return new Constants(1, sizes);
     }
 
     /** Makes the try that the comparison wants next. */

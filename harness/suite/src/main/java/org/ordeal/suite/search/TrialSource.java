@@ -12,7 +12,7 @@ interface TrialSource {
   RunSpec draw(int number);
 
   /** Returns a trial like one that has passed a place; empty if none was found. */
-  Optional<RunSpec> vary(RunSpec lead, CodePlace place, int number);
+  Optional<RunSpec> vary(RunSpec parent, CodePlace place, int number);
 
   /** Returns whether a place is in a method that differs from the baseline. */
   boolean isChanged(CodePlace place);
@@ -25,8 +25,8 @@ interface TrialSource {
       }
 
       @Override
-      public Optional<RunSpec> vary(RunSpec lead, CodePlace place, int number) {
-        return space.vary(lead, place, seed, number);
+      public Optional<RunSpec> vary(RunSpec parent, CodePlace place, int number) {
+        return space.vary(parent, place, seed, number);
       }
 
       @Override

@@ -126,19 +126,19 @@ class TrialSpaceTest {
     int otherSettings = 0;
     int otherRounds = 0;
 
-    for (RunSpec lead : draw(space, 20)) {
-      RunSpec varied = space.vary(lead, place, 1, (int) lead.seed()).orElseThrow();
+    for (RunSpec parent : draw(space, 20)) {
+      RunSpec varied = space.vary(parent, place, 1, (int) parent.seed()).orElseThrow();
 
-      assertThat(varied.load()).isEqualTo(lead.load());
+      assertThat(varied.load()).isEqualTo(parent.load());
       assertThat(varied.cluster().withProperties(Map.of()))
-          .isEqualTo(lead.cluster().withProperties(Map.of()));
-      List<List<ScriptStep>> before = Objects.requireNonNull(lead.faults().script()).rounds();
+          .isEqualTo(parent.cluster().withProperties(Map.of()));
+      List<List<ScriptStep>> before = Objects.requireNonNull(parent.faults().script()).rounds();
       assertThat(Objects.requireNonNull(varied.faults().script()).rounds())
           .hasSizeLessThanOrEqualTo(Math.max(5, before.size()))
           .filteredOn(round -> !before.contains(round))
           .hasSizeLessThanOrEqualTo(1);
-      otherSettings += varied.cluster().equals(lead.cluster()) ? 0 : 1;
-      otherRounds += varied.faults().equals(lead.faults()) ? 0 : 1;
+      otherSettings += varied.cluster().equals(parent.cluster()) ? 0 : 1;
+      otherRounds += varied.faults().equals(parent.faults()) ? 0 : 1;
     }
 
     assertThat(otherSettings).isPositive();

@@ -95,8 +95,8 @@ class BugSearchTest {
         }
 
         @Override
-        public Optional<RunSpec> vary(RunSpec lead, CodePlace place, int number) {
-          return Optional.of(withGroups(number, lead.cluster().groups() + 1));
+        public Optional<RunSpec> vary(RunSpec parent, CodePlace place, int number) {
+          return Optional.of(withGroups(number, parent.cluster().groups() + 1));
         }
 
         @Override
@@ -389,16 +389,11 @@ class BugSearchTest {
   }
 
   @Test
-  void shouldStopComparingASymptomThatEveryTrialInheritsUnlessItIsALoss() throws Exception {
+  void shouldRunTheBaselineForEachTrialThatFails() throws Exception {
     baseline = OLD;
     loses = (_, _) -> true;
     shown = NOT_DURABLE;
     assertThat(search(12, false).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSizeBetween(3, 9);
-
-    made.clear();
-    shown = LOST;
-    assertThat(search(24, false).verdict()).isEqualTo(Verdict.PASS);
     assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSize(12);
   }
 
@@ -435,16 +430,6 @@ class BugSearchTest {
 
     assertThat(merged.effort().trials()).isEqualTo(5);
     assertThat(merged.verdict()).isEqualTo(Verdict.FAIL);
-  }
-
-  @Test
-  void shouldCompareASymptomAgainOnceATrialLacksIt() throws Exception {
-    baseline = OLD;
-    shown = NOT_DURABLE;
-    // Both builds fail the first five trials. Of the later ones, the fork fails every third.
-    loses = (system, run) -> run.seed() < 5_000 || (system.equals(FORK.system()) && hasBug(run));
-
-    assertThat(search(18, false).verdict()).isEqualTo(Verdict.FAIL);
   }
 
   @Test
@@ -495,7 +480,7 @@ class BugSearchTest {
       SearchProgress judged = idle.state().plus(new SearchProgress.SearchEffort(1, 1, 100, 1, 0));
       assertThat(judged.verdict()).as("with a trial only begun").isEqualTo(Verdict.UNKNOWN);
     }
-    drawn = _ -> trial(0); // A later call may vary other leads.
+    drawn = _ -> trial(0); // A later call may vary other parents.
     SearchProgress state = search(3, false);
 
     assertThat(state.rows())

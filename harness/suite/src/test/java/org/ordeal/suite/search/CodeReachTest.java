@@ -8,7 +8,7 @@ import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.suite.search.CodeReach.Choice;
-import org.ordeal.suite.search.CodeReach.Lead;
+import org.ordeal.suite.search.CodeReach.Parent;
 
 class CodeReachTest {
   private static final CodePlace HOT = new CodePlace("store/Log", "append", 7, 0);
@@ -18,8 +18,8 @@ class CodeReachTest {
     return RunSpec.of("durability").withSeed(number + 1);
   }
 
-  private static Lead passed(int number) {
-    return new Lead(trial(number), false, 0);
+  private static Parent passed(int number) {
+    return new Parent(trial(number), false, 0);
   }
 
   /** Returns eight trials, of which only the first has passed the rare place. */
@@ -36,13 +36,13 @@ class CodeReachTest {
     CodeReach reach = eightTrials(CodeReach.NONE.after(Set.of(HOT, RARE), 0, passed(0)));
 
     assertThat(reach.rarest(8)).contains(new Choice(0, trial(0), RARE));
-    assertThat(reach.leads()).containsOnlyKeys(0, 7);
+    assertThat(reach.parents()).containsOnlyKeys(0, 7);
     assertThat(Documents.strict("reach", Documents.text(reach), CodeReach.class)).isEqualTo(reach);
   }
 
   @Test
   void shouldVaryATrialWithASymptomOnlyForLackOfAnother() {
-    Lead failed = new Lead(trial(8), true, 0);
+    Parent failed = new Parent(trial(8), true, 0);
     CodeReach onlyFailed = eightTrials(CodeReach.NONE).after(Set.of(RARE), 8, failed);
     CodeReach both =
         eightTrials(CodeReach.NONE.after(Set.of(RARE), 0, passed(0)))
