@@ -75,6 +75,22 @@ final class ApacheStore implements OpenStore, MessageAccess.StoreAccess {
         Set.of("sendHeartbeats"));
   }
 
+  /** Returns the properties of a broker that has its store in a directory, and knows no peer. */
+  static Map<String, String> inDirectory(Map<String, String> given, Path root) {
+    Map<String, String> properties = new HashMap<>(given);
+    properties.remove("namesrvAddr");
+    properties.put("storePathRootDir", root.toString());
+    properties.put("storePathCommitLog", root.resolve("commitlog").toString());
+    properties.put("bindAddress", "127.0.0.1");
+    properties.put("brokerIP1", "127.0.0.1");
+    return properties;
+  }
+
+  /** Returns Apache's {@code MessageStore}, once it is open. */
+  Object opened() {
+    return Objects.requireNonNull(opened);
+  }
+
   @Override
   public MessageAccess open(Map<String, String> given) throws Exception {
     Properties properties = new Properties();
@@ -242,13 +258,15 @@ final class ApacheStore implements OpenStore, MessageAccess.StoreAccess {
   /** Calls the store. A broker would answer an exception, or null, with an error code. */
   private Object ask(String method, @Nullable Object... arguments) throws Refusal {
     try {
-      Object result = call(Objects.requireNonNull(opened), method, arguments);
+      Object result = call(opened(), method, arguments);
       if (result instanceof String) {
         throw new Refusal(method + " returns null");
       }
       return result;
     } catch (IllegalStateException e) {
-      throw new Refusal(Reflection.describe(e));
+      Refusal refusal = new Refusal(Reflection.describe(e));
+      refusal.initCause(e);
+      throw refusal;
     }
   }
 

@@ -12,6 +12,9 @@ import java.lang.classfile.MethodModel;
 import java.lang.constant.ConstantDescs;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -32,6 +35,16 @@ final class BrokerLoader extends URLClassLoader {
   BrokerLoader(URL[] jars, Map<String, Set<String>> emptied) {
     super(jars, ClassLoader.getPlatformClassLoader());
     this.emptied = emptied;
+  }
+
+  /** Returns the loader for the store of a broker with some properties. */
+  static BrokerLoader of(List<String> classPath, Map<String, String> properties)
+      throws IOException {
+    List<URL> jars = new ArrayList<>();
+    for (String jar : classPath) {
+      jars.add(Path.of(jar).toUri().toURL());
+    }
+    return new BrokerLoader(jars.toArray(URL[]::new), ApacheStore.needless(properties));
   }
 
   @Override

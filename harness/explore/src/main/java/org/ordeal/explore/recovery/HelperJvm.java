@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,9 +19,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.NodeProgram;
-import org.ordeal.cluster.runtime.Machine;
-import org.ordeal.cluster.systems.CoverageRecorder;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.recovery.HelperMain.HelperAnswer;
@@ -30,7 +26,6 @@ import org.ordeal.explore.recovery.HelperMain.HelperRequest;
 import org.ordeal.explore.recovery.HelperMain.HelperSetup;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.text.StableJson;
-import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectMapper;
@@ -44,7 +39,6 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final long MAX_RESIDENT_KIB = 700 << 10;
   private static final ObjectMapper JSON = StableJson.mapper().build();
-  private static final String SILENT = "<configuration><root level=\"OFF\"/></configuration>";
 
   private final Path directory;
   private final ProcessBuilder builder;
@@ -61,25 +55,8 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
    */
   public HelperJvm(HelperSetup setup, List<String> flags, Path directory, Path log)
       throws IOException {
-    this.directory = Files.createDirectories(directory);
-    Path file = directory.resolve("setup.json");
-    Documents.write(file, setup);
-    Path logging = Files.writeString(directory.resolve("logback.xml"), SILENT);
-    List<String> command = new ArrayList<>();
-    command.add(Machine.java());
-    flags.stream().filter(flag -> !flag.startsWith("-javaagent")).forEach(command::add);
-    command.addAll(List.of("-Xmx300m", "-Xmn100m", "-XX:TieredStopAtLevel=1"));
-    command.add("-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")));
-    command.addAll(List.of("-XX:+ErrorFileToStderr", "-XX:+DisplayVMOutputToStderr"));
-    command.add("-Drmq.logback.configurationFile=" + logging);
-    command.add("-Dlogback.configurationFile=" + logging);
-    command.add("-Dordeal.log.level=OFF");
-    command.add("-D%s=%s".formatted(CoverageRecorder.DIRECTORY, log.toAbsolutePath().getParent()));
-    command.add("-cp");
-    command.add(Machine.classPath(NodeProgram.ownClassPath()));
-    command.addAll(List.of(HelperMain.class.getName(), file.toString()));
-    builder = new ProcessBuilder(command).directory(directory.toFile());
-    builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    this.directory = directory;
+    builder = HelperCommand.of(HelperMain.class, setup, flags, directory, log);
   }
 
   @Override

@@ -4,12 +4,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,11 +110,7 @@ public final class HelperMain {
   }
 
   private ClassLoader loader() throws IOException {
-    List<URL> jars = new ArrayList<>();
-    for (String jar : setup.classPath) {
-      jars.add(Path.of(jar).toUri().toURL());
-    }
-    return new BrokerLoader(jars.toArray(URL[]::new), ApacheStore.needless(setup.properties));
+    return BrokerLoader.of(setup.classPath, setup.properties);
   }
 
   private String answer(HelperRequest question) {
@@ -136,12 +129,8 @@ public final class HelperMain {
   }
 
   private ImageResult outcome(HelperRequest question, ClassLoader loader) {
-    Map<String, String> properties = new HashMap<>(setup.properties);
-    properties.remove("namesrvAddr");
-    properties.put("storePathRootDir", question.store);
-    properties.put("storePathCommitLog", Path.of(question.store, "commitlog").toString());
-    properties.put("bindAddress", "127.0.0.1");
-    properties.put("brokerIP1", "127.0.0.1");
+    Map<String, String> properties =
+        ApacheStore.inDirectory(setup.properties, Path.of(question.store));
     AnomalyKind kind = AnomalyKind.DOES_NOT_START;
     try (OpenStore store =
         setup.system.lineage() == Lineage.REFERENCE
