@@ -32,7 +32,7 @@ for name in "${names[@]}"; do
   seconds=$SECONDS
   kill "$search" 2>/dev/null || true
   wait "$search" || code=$?
-  trials="$(sed -nE 's/^Simulated trials: ([0-9]+).*/\1/p' output | tail -n 1)"
+  trials="$(sed -nE 's/^Trials: ([0-9]+).*/\1/p' output | tail -n 1)"
   [ -n "$trials" ] || { tail -n 5 output >&2; exit "$code"; } # no result
   outcome=missed
   if grep -qE "$regression" output; then outcome=caught; fi

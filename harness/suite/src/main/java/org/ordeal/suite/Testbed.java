@@ -216,7 +216,7 @@ public class Testbed {
    * @throws EnvironmentException if its files have changed since an earlier run, whose results a
    *     campaign would mix with this run's
    */
-  SystemUnderTest unchanged(RunSpec spec) {
+  public SystemUnderTest unchanged(RunSpec spec) {
     SystemUnderTest system = system(spec);
     if (!started.add(spec.system())
         && Digests.identifies(system.digest())

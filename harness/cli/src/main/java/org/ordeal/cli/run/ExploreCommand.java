@@ -22,6 +22,7 @@ import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.Systems;
 import org.ordeal.explore.Exploration;
 import org.ordeal.explore.IsolatedMember;
+import org.ordeal.explore.WalkResult;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
@@ -90,7 +91,7 @@ public final class ExploreCommand extends Subcommand {
       names = "--image",
       paramLabel = "DIR",
       description =
-          "Start a broker on one kept image, and judge it. --system may name another build.")
+          "Start a broker on one kept image, or repeat a walk of a search. --system may name another build.")
   private @Nullable Path image;
 
   @Mixin private StoreOption store;
@@ -107,6 +108,9 @@ public final class ExploreCommand extends Subcommand {
   @Override
   public Integer call() {
     Console console = Console.of(spec, json || kubernetes.prints());
+    if (image != null && Files.exists(image.resolve(WalkResult.FILE))) {
+      return repeatWalk(console, image);
+    }
     Path earlier = image == null ? record : Exploration.origin(image);
     ExplorationSpec request = earlier == null ? fresh() : stored(earlier);
     console.seed(seed, Systems.traits(request.system()));
@@ -120,6 +124,26 @@ public final class ExploreCommand extends Subcommand {
     return console.interruptible(
         "The exploration was interrupted.",
         () -> console.testbed().interrupting(() -> here(console, request)));
+  }
+
+  private int repeatWalk(Console console, Path directory) {
+    refuse(
+        "has no effect on a walk",
+        "--topology",
+        "--flush",
+        "--like",
+        "--metadata",
+        "--hardened",
+        "--property",
+        "--time",
+        "--require",
+        "--seed",
+        "--record",
+        "--store",
+        "--kubernetes");
+    WalkResult before = WalkResult.read(directory);
+    String system = given("--system") ? tested.system : before.system();
+    return new WalkReplay(console, json).run(system, before.walk());
   }
 
   private ExitCode here(Console console, ExplorationSpec request) throws InterruptedException {

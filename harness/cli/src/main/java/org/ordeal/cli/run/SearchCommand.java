@@ -51,8 +51,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "search",
     description = {
-      "Searches for bugs with random simulated trials.",
-      "A seed draws each trial: topology, settings, features and faults. Failures are shrunk, and equal symptoms are one row. The same command continues an earlier search.",
+      "Searches for bugs with random trials.",
+      "A seed draws each trial: a simulated cluster with its settings, features and faults, or a walk on one store. Failures are shrunk, and equal symptoms are one row. The same command continues an earlier search.",
       "Exit code: 0 nothing found, or nothing that the baseline lacks; 1 a violation; 2 a symptom is undecided."
     },
     footer = {

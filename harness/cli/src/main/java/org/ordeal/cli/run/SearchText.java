@@ -13,8 +13,9 @@ import org.ordeal.gate.Attribution;
 import org.ordeal.gate.LossPlace;
 import org.ordeal.gate.Symptom;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ShellWords;
+import org.ordeal.suite.draw.DrawnTrial;
+import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.Setting;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.search.SearchProgress;
@@ -41,9 +42,9 @@ final class SearchText {
             .formatted(own, space.changes().methods().size(), space.unsetSwitches(Set.of()).size());
   }
 
-  static List<String> trial(int number, RunSpec spec) {
+  static List<String> trial(int number, DrawnTrial drawn) {
     List<String> lines = new ArrayList<>(List.of("", "trial " + number));
-    TrialStory.of(spec).forEach(line -> lines.add("  " + line));
+    TrialStory.of(drawn).forEach(line -> lines.add("  " + line));
     return lines;
   }
 
@@ -52,8 +53,9 @@ final class SearchText {
     double minutes = Math.max(1, effort.trialMillis()) / 60_000.0;
     return String.format(
         Locale.ROOT,
-        "Simulated trials: %d. Faults: %d. Symptoms: %d. One job makes %.1f trials and %.1f faults a minute.",
+        "Trials: %d%s. Faults: %d. Symptoms: %d. One job makes %.1f trials and %.1f faults a minute.",
         effort.trials(),
+        effort.walks() == 0 ? "" : ", of which %d are walks".formatted(effort.walks()),
         effort.faults(),
         state.rows().size(),
         effort.trials() / minutes,
@@ -71,7 +73,7 @@ final class SearchText {
         .formatted(
             symptom.anomaly(),
             details.isEmpty() ? "" : " (%s)".formatted(String.join(", ", details)),
-            row.key().topology(),
+            row.key().subject(),
             comparison(row.key().attribution()));
   }
 
@@ -109,9 +111,11 @@ final class SearchText {
             "  Trial %d, %s:"
                 .formatted(
                     first.witness().trial(), first.shrunk() ? "shrunk" : "not fully shrunk"));
-        TrialStory.of(first.witness().spec()).forEach(line -> lines.add("    " + line));
+        TrialStory.of(first.witness().drawn()).forEach(line -> lines.add("    " + line));
       }
-      lines.add("  ordeal run --spec " + ShellWords.quoted(first.witness().directory()));
+      String replay =
+          first.witness().drawn() instanceof DrawnWalk ? "explore --image" : "run --spec";
+      lines.add("  ordeal %s %s".formatted(replay, ShellWords.quoted(first.witness().directory())));
     }
     lines.add("");
     List<String> unset = results.unsetSwitches();
@@ -137,12 +141,12 @@ final class SearchText {
       case FAIL -> "The search has found a failure.";
       case PASS ->
           state.rows().isEmpty()
-              ? "No simulated trial has shown a symptom."
+              ? "No trial has shown a symptom."
               : "The baseline has every symptom too.";
       case UNKNOWN ->
           state.effort().acknowledged() == 0
                   && state.rows().stream().allMatch(row -> row.verdict() == Verdict.PASS)
-              ? "No trial got as far as an acknowledged message."
+              ? "No cluster got as far as an acknowledged message."
               : "No failure is certain, but some trials are undecided.";
     };
   }

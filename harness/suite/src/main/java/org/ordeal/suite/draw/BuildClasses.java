@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.model.failure.EnvironmentException;
@@ -32,6 +34,10 @@ public final class BuildClasses {
 
   /** Generated messages and shaded libraries. */
   private static final Pattern FOREIGN = Pattern.compile(".*/(logging|shaded|proxy|tools)/.*");
+
+  private static final Pattern OF_WALKS =
+      Pattern.compile(
+          "<init>|truncateFiles|deleteExpiredFile|findConsumeQueue|(put|get|query)Message");
 
   private final Map<String, byte[]> files;
 
@@ -84,6 +90,25 @@ public final class BuildClasses {
 
   Optional<ClassModel> find(String name) {
     return Optional.ofNullable(files.get(name)).map(ClassFile.of()::parse);
+  }
+
+  /** Returns whether it has the store of Apache RocketMQ 5, which a walk can truncate. */
+  public boolean canBeWalked() {
+    return callsOfWalks().stream().anyMatch(method -> method.startsWith("truncateFiles("));
+  }
+
+  /** Returns whether a walk can drive both builds in the same way. */
+  boolean canBeWalkedLike(BuildClasses other) {
+    return canBeWalked() && callsOfWalks().equals(other.callsOfWalks());
+  }
+
+  private Set<String> callsOfWalks() {
+    return Stream.of("DefaultMessageStore", "CommitLog")
+        .flatMap(name -> find("org/apache/rocketmq/store/" + name).stream())
+        .flatMap(type -> type.methods().stream())
+        .filter(method -> OF_WALKS.matcher(method.methodName().stringValue()).matches())
+        .map(method -> method.methodName().stringValue() + method.methodType().stringValue())
+        .collect(Collectors.toSet());
   }
 
   boolean hasSame(String name, BuildClasses other) {

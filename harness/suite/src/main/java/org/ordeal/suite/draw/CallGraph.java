@@ -1,6 +1,7 @@
 package org.ordeal.suite.draw;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import java.lang.classfile.ClassModel;
@@ -9,7 +10,10 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.DirectMethodHandleDesc;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,8 +28,13 @@ final class CallGraph {
   /** A class that is used behind more switches serves many features. */
   private static final int MAX_GUARDS = 4;
 
-  /** Instructions after the test of a switch that count as behind it: about two statements. */
-  private static final int GUARDED_INSTRUCTIONS = 24;
+  /** Instructions after the test of a switch that count as behind it: a few statements. */
+  private static final int GUARDED_INSTRUCTIONS = 48;
+
+  /** Levels of callees whose settings are near, as long as those are no more than so many. */
+  private static final int CALLEE_LEVELS = 3;
+
+  private static final int MAX_NEAR = 40;
 
   /** Code that more methods of one level call serves many subsystems. */
   private static final int MAX_CALLERS = 12;
@@ -50,6 +59,8 @@ final class CallGraph {
   /** By class: its superclass and its interfaces. */
   private final SetMultimap<String, String> supertypes = HashMultimap.create();
 
+  private final SetMultimap<String, String> subtypes = HashMultimap.create();
+
   CallGraph(BuildClasses build) {
     for (String owner : build.names()) {
       ClassModel type = build.find(owner).orElseThrow();
@@ -57,6 +68,7 @@ final class CallGraph {
       Stream.concat(type.superclass().stream(), type.interfaces().stream())
           .forEach(above -> supertypes.put(owner, above.asInternalName()));
     }
+    var _ = Multimaps.invertFrom(supertypes, subtypes);
   }
 
   private void index(String owner, MethodModel method) {
@@ -74,10 +86,24 @@ final class CallGraph {
             && code.get(i + 1) instanceof BranchInstruction) {
           guard(owner, called, code.subList(i, Math.min(code.size(), i + GUARDED_INSTRUCTIONS)));
         }
+      } else if (code.get(i) instanceof InvokeDynamicInstruction lambda) {
+        indexLambda(caller, lambda);
       } else if (code.get(i) instanceof FieldInstruction field
           && field.opcode() == Opcode.GETFIELD
           && BuildSettings.isConfiguration(field.owner().asInternalName())) {
         fields.put(caller, field.name().stringValue());
+      }
+    }
+  }
+
+  /** A method that makes a lambda or a method reference counts as its caller. */
+  private void indexLambda(MethodName maker, InvokeDynamicInstruction lambda) {
+    for (ConstantDesc argument : lambda.bootstrapArgs()) {
+      if (argument instanceof DirectMethodHandleDesc body && !body.owner().isArray()) {
+        String owner = body.owner().descriptorString().replaceAll("^L|;$", "");
+        MethodName called = new MethodName(owner, body.methodName());
+        callees.put(maker, called);
+        callers.put(called, maker);
       }
     }
   }
@@ -94,17 +120,64 @@ final class CallGraph {
   /** Returns a method with the settings that may decide whether it runs, and how. */
   ChangedMethod describe(MethodName method) {
     Set<String> read = reads(method, new HashSet<>());
-    Set<MethodName> getters = guards.get(method.owner.replaceFirst("\\$.*", ""));
-    if (getters.size() <= MAX_GUARDS) {
-      getters.forEach(getter -> read.addAll(reads(getter, new HashSet<>())));
-    }
-    Set<String> near = new HashSet<>();
-    for (MethodName neighbour : Sets.union(callers.get(method), callees.get(method))) {
-      Set<String> own = reads(neighbour, new HashSet<>());
-      near.addAll(own.size() <= MAX_NEAR_READS ? own : Set.of());
+    read.addAll(switchesBefore(method.owner));
+    Set<String> near = nearReads(callers.get(method));
+    Set<MethodName> level = Set.of(method);
+    for (int i = 0; i < CALLEE_LEVELS; i++) {
+      level =
+          level.stream()
+              .flatMap(one -> callees.get(one).stream())
+              .flatMap(this::possibleTargets)
+              .filter(one -> !one.ofConfiguration())
+              .collect(Collectors.toSet());
+      Set<String> further = Sets.union(near, nearReads(level));
+      if (i > 0 && further.size() > MAX_NEAR) {
+        break;
+      }
+      near = Set.copyOf(further);
     }
     return new ChangedMethod(
-        method.owner, method.name, read, Sets.difference(near, read), routesTo(method));
+        method.owner,
+        method.name,
+        read,
+        Sets.difference(Sets.union(near, selectors(method)), read),
+        routesTo(method));
+  }
+
+  /** Returns the switches behind which a class is used, unless they are many. */
+  private Set<String> switchesBefore(String type) {
+    Set<MethodName> getters = guards.get(type.replaceFirst("\\$.*", ""));
+    return getters.stream()
+        .filter(_ -> getters.size() <= MAX_GUARDS)
+        .flatMap(getter -> reads(getter, new HashSet<>()).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the switches that select another implementation of what a method calls. */
+  private Set<String> selectors(MethodName method) {
+    return callees.get(method).stream()
+        .flatMap(callee -> possibleTargets(callee).skip(1))
+        .flatMap(other -> switchesBefore(other.owner).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private Set<String> nearReads(Set<MethodName> methods) {
+    return methods.stream()
+        .map(one -> reads(one, new HashSet<>()))
+        .filter(own -> own.size() <= MAX_NEAR_READS)
+        .flatMap(Set::stream)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns a called method, and then the methods that override it. */
+  private Stream<MethodName> possibleTargets(MethodName called) {
+    Stream<MethodName> below =
+        called.name.startsWith("<") || called.owner.startsWith("java/")
+            ? Stream.empty()
+            : subtypes.get(called.owner).stream()
+                .flatMap(type -> possibleTargets(new MethodName(type, called.name)))
+                .filter(callees::containsKey);
+    return Stream.concat(Stream.of(called), below);
   }
 
   /** Returns the direct and indirect callers of a method, up to a level that has too many. */

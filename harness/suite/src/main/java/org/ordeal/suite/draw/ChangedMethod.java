@@ -8,7 +8,8 @@ import java.util.Set;
  *
  * @param owner the internal name of its class, such as {@code org/apache/rocketmq/store/CommitLog}
  * @param read the settings that it reads, and the switches behind which its class is used
- * @param near the settings that only its direct callers and callees read
+ * @param near the settings that only its direct callers and its callees read, or that select a
+ *     callee
  * @param callers as {@code package/Class.method}: the few methods through which it is reached
  */
 public record ChangedMethod(

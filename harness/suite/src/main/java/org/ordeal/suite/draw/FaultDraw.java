@@ -2,6 +2,7 @@ package org.ordeal.suite.draw;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,7 @@ import org.ordeal.runner.plan.CompoundFault;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.SeededRandom;
 import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.Focus.FaultAim;
 
 /**
  * Draws the rounds of one trial from the catalogue, by what each fault declares. A step begins
@@ -56,7 +58,11 @@ final class FaultDraw {
   private static final List<String> IN_METHOD =
       List.of("thread-error", "thread-error", "thread-error", "thread-pause");
 
+  private static final ScriptStep RESTART =
+      new ScriptStep("restart:all", List.of(), Event.ACTIVE, "0", "0", null, List.of());
+
   private static final int MAX_ATTEMPTS = 40;
+  private static final int ATTEMPTS_FOR_AIM = 15;
   private static final int MAX_ROUNDS = 5;
 
   private final FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
@@ -64,6 +70,7 @@ final class FaultDraw {
   private final Focus focus;
   private final SeededRandom random;
   private final List<Fault> faults;
+  private boolean missedAim;
 
   /** Takes a run that can be planned; its faults do not count. */
   FaultDraw(RunSpec run, Focus focus, SeededRandom random) {
@@ -90,23 +97,34 @@ final class FaultDraw {
   }
 
   /**
-   * Returns one to four rounds, and often a restart after them: any state of a store must load.
+   * Returns the rounds of the focus and up to four in all, and sometimes a restart after them: any
+   * state of a store must load. But a restart also heals what is wrong in a broker's memory.
    *
    * @throws ImpossibleException if the cluster takes no fault that was drawn
    */
   FaultScript script() {
     List<List<ScriptStep>> rounds = new ArrayList<>();
-    List<List<String>> aimed = aimedRounds();
-    int count = Math.max(aimed.size(), random.pick(List.of(1, 1, 1, 2, 2, 4)));
-    for (int i = 0; i < count; i++) {
-      rounds.add(round(i < aimed.size() ? aimed.get(i) : List.of()));
+    aimedRounds().forEach(preferred -> rounds.add(round(preferred)));
+    for (int count = random.pick(List.of(1, 1, 1, 2, 2, 4)); rounds.size() < count; ) {
+      rounds.add(round(List.of()));
     }
-    if (random.nextBoolean()) {
-      rounds.add(
-          List.of(
-              new ScriptStep("restart:all", List.of(), Event.ACTIVE, "0", "0", null, List.of())));
+    if (focus.aim() == FaultAim.SUBSYSTEM && random.nextInt(3) > 0) {
+      rounds.sort(Comparator.comparing(round -> !endsProcess(round)));
+    }
+    int inFour = focus.words().contains(RESTART.request().fault()) ? 3 : 1;
+    if (focus.aim() != FaultAim.IN_METHOD && random.nextInt(4) < inFour) {
+      rounds.add(List.of(RESTART));
     }
     return new FaultScript(null, null, List.of(), rounds);
+  }
+
+  private boolean endsProcess(List<ScriptStep> round) {
+    return round.stream().anyMatch(step -> traits(step.request()).has(Trait.ENDS_PROCESS));
+  }
+
+  /** Returns whether a round has got another fault than the focus wanted. */
+  boolean missedAim() {
+    return missedAim;
   }
 
   /**
@@ -153,18 +171,12 @@ final class FaultDraw {
     return catalogue.named(step.request().fault()) instanceof ThreadFault;
   }
 
-  /**
-   * Returns the faults of the focus for each of the first rounds: in equal shares, those in its
-   * method, those of its subsystems, and none.
-   */
+  /** Returns the faults from which each of the first rounds takes one. */
   private List<List<String>> aimedRounds() {
-    // No thread can be stopped in a class initializer.
-    if (focus.method().filter(one -> !one.name().equals("<clinit>")).isEmpty()) {
-      return List.of();
-    }
     // Each error hits one of many places in a method, and a round costs less than a new cluster.
-    return random.pick(
-        List.of(Collections.nCopies(8, IN_METHOD), random.shuffled(focus.faults()), List.of()));
+    return focus.aim() == FaultAim.IN_METHOD
+        ? Collections.nCopies(8, IN_METHOD)
+        : focus.faults().stream().map(List::of).toList();
   }
 
   /** Adds a step to a round, if possible one of some preferred faults. */
@@ -172,7 +184,8 @@ final class FaultDraw {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       try {
         List<ScriptStep> longer = new ArrayList<>(round);
-        if (!preferred.isEmpty() && 2 * attempt < MAX_ATTEMPTS) {
+        missedAim |= !preferred.isEmpty() && attempt == ATTEMPTS_FOR_AIM;
+        if (!preferred.isEmpty() && attempt < ATTEMPTS_FOR_AIM) {
           String name = random.pick(preferred);
           longer.addAll(
               Labeled.find(CompoundFault.values(), name)
@@ -193,9 +206,28 @@ final class FaultDraw {
     throw new ImpossibleException("No fault can be injected into: %s.".formatted(run.describe()));
   }
 
+  /** A load that cannot meet the preconditions of a compound fault gets it without them. */
   private List<ScriptStep> compound(CompoundFault fault) {
-    boolean fits = fault.script().fits(run.cluster().groupSize(), run.cluster().topology());
-    return fits ? catalogue.round(new FaultRequest(fault.label(), null), run) : List.of();
+    if (!fault.script().fits(run.cluster().groupSize(), run.cluster().topology())) {
+      return List.of();
+    }
+    List<ScriptStep> steps = catalogue.round(new FaultRequest(fault.label(), null), run);
+    try {
+      return isFair(steps) ? steps : List.of();
+    } catch (OrdealException impossible) {
+      return steps.stream().map(FaultDraw::withoutPreconditions).toList();
+    }
+  }
+
+  private static ScriptStep withoutPreconditions(ScriptStep step) {
+    return new ScriptStep(
+        step.fault(),
+        step.nodes(),
+        step.after(),
+        step.delayMillis(),
+        step.durationMillis(),
+        step.until(),
+        List.of());
   }
 
   /** Returns the next step of a round; none if the draw does not fit the steps before it. */

@@ -19,9 +19,29 @@ import org.ordeal.runner.plan.SeededRandom;
  * @param method empty if the trial aims at nothing
  * @param words those of its subsystems in {@code subsystems.txt}
  * @param callerWords the same for one of its callers
+ * @param faults for {@link FaultAim#SUBSYSTEM}: the name of one for each of the first rounds
  */
-record Focus(Optional<ChangedMethod> method, List<String> words, List<String> callerWords) {
-  static final Focus NONE = new Focus(Optional.empty(), List.of(), List.of());
+record Focus(
+    Optional<ChangedMethod> method,
+    List<String> words,
+    List<String> callerWords,
+    FaultAim aim,
+    List<String> faults) {
+  static final Focus NONE =
+      new Focus(Optional.empty(), List.of(), List.of(), FaultAim.ANYWHERE, List.of());
+
+  /** The classes that a walk runs. */
+  private static final Pattern OF_WALKS =
+      Pattern.compile("org/apache/rocketmq/store/(?!timer/|ha/|dledger/|pop/|transaction/).*");
+
+  /** The choice of a trial's faults. */
+  enum FaultAim {
+    /** Errors and pauses of a thread inside the method. */
+    IN_METHOD,
+    /** Faults that stress the method's subsystem, or that of its caller. */
+    SUBSYSTEM,
+    ANYWHERE
+  }
 
   static final List<Subsystem> SUBSYSTEMS =
       TextFiles.resource(Focus.class, "subsystems.txt")
@@ -48,10 +68,31 @@ record Focus(Optional<ChangedMethod> method, List<String> words, List<String> ca
             .filter(words -> !words.isEmpty())
             .distinct()
             .toList();
-    return new Focus(
-        Optional.of(method),
-        wordsOf(method.owner() + "." + method.name()),
-        routes.isEmpty() || random.nextInt(3) == 0 ? List.of() : random.pick(routes));
+    List<String> words = wordsOf(method.owner() + "." + method.name());
+    List<String> callerWords =
+        routes.isEmpty() || random.nextInt(3) == 0 ? List.of() : random.pick(routes);
+    List<String> faults =
+        Stream.concat(
+                random.shuffled(faultsAmong(words)).stream().limit(1 + random.nextInt(3)),
+                random.shuffled(faultsAmong(callerWords)).stream().limit(1))
+            .distinct()
+            .toList();
+    int sixth = random.nextInt(6);
+    // No thread can be stopped in a class initializer.
+    if (sixth < 2 && !method.name().equals("<clinit>")) {
+      return new Focus(Optional.of(method), words, callerWords, FaultAim.IN_METHOD, List.of());
+    }
+    return sixth < 5 && !faults.isEmpty()
+        ? new Focus(Optional.of(method), words, callerWords, FaultAim.SUBSYSTEM, faults)
+        : new Focus(Optional.of(method), words, callerWords, FaultAim.ANYWHERE, List.of());
+  }
+
+  /** Returns the share of walks among the trials of a single broker. */
+  double shareOfWalks() {
+    if (method.isEmpty()) {
+      return 0.4;
+    }
+    return aim != FaultAim.IN_METHOD && OF_WALKS.matcher(method.get().owner()).matches() ? 0.6 : 0;
   }
 
   private static List<String> wordsOf(String method) {
@@ -73,6 +114,10 @@ record Focus(Optional<ChangedMethod> method, List<String> words, List<String> ca
     return ownOrCallers(Feature.values());
   }
 
+  List<Feature> ownFeatures() {
+    return among(words, Feature.values());
+  }
+
   List<Topology> topologies() {
     return ownOrCallers(Topology.values());
   }
@@ -87,19 +132,11 @@ record Focus(Optional<ChangedMethod> method, List<String> words, List<String> ca
     return words.stream().flatMap(word -> Labeled.find(values, word).stream()).toList();
   }
 
-  /** Returns the faults of the method's subsystem, and those of its caller's, if it has any. */
-  List<List<String>> faults() {
-    return Stream.of(words, callerWords)
-        .map(Focus::faultsAmong)
-        .filter(faults -> !faults.isEmpty())
-        .distinct()
-        .toList();
-  }
-
   static List<String> faultsAmong(List<String> words) {
     return words.stream()
         .filter(word -> Labeled.find(Feature.values(), word).isEmpty())
         .filter(word -> Labeled.find(Topology.values(), word).isEmpty())
+        .distinct()
         .toList();
   }
 }

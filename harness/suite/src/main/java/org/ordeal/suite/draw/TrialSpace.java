@@ -1,6 +1,7 @@
 package org.ordeal.suite.draw;
 
 import static org.ordeal.model.configuration.Configuration.ACTING_MASTER;
+import static org.ordeal.suite.draw.BuildSettings.companions;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,11 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.systems.CodePlace;
+import org.ordeal.explore.walk.StoreWalk;
+import org.ordeal.explore.walk.StoreWalk.WalkDemand;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.LoadShape;
@@ -29,10 +33,12 @@ import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.run.RunSpec.Servers;
-import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.SeededRandom;
 import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.DrawnTrial.DrawnRun;
+import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
+import org.ordeal.suite.draw.Focus.FaultAim;
 import org.ordeal.workloads.ApplicationWorkload;
 
 /**
@@ -44,7 +50,11 @@ public final class TrialSpace {
   /** The rounds decide the length; this only decides how long the load runs before them. */
   private static final Duration TIME = Duration.ofSeconds(16);
 
+  /** With this, brokers store their progress before the first fault, which must not lose it. */
+  private static final Duration TIME_WITH_WARM_UP = Duration.ofSeconds(30);
+
   private static final int MAX_ATTEMPTS = 100;
+  private static final int ATTEMPTS_FOR_AIM = 6;
   private static final int MAX_VARIATIONS = 20;
 
   /** The share of the other switches that a variation adds. */
@@ -52,16 +62,15 @@ public final class TrialSpace {
 
   private static final String QUEUE_FILES = "mappedFileSizeConsumeQueue";
 
-  /** Settings that the focus reads, of which a trial has so many on average, or half of all. */
-  private static final double CHANGED_SETTINGS = 6;
-
   /** The last files before 2 GiB and 4 GiB, where a position no longer fits an int, and 1 TiB. */
   private static final List<Long> LOG_STARTS = List.of((1L << 31) - 1, (1L << 32) - 1, 1L << 40);
 
   private final String system;
   private final List<Setting> settings;
+  private final SettingDraw settingDraw;
   private final CodeChanges changes;
   private final SpaceLimits limits;
+  private final boolean walkable;
 
   /**
    * The part of the space that the user asks for.
@@ -74,10 +83,26 @@ public final class TrialSpace {
   }
 
   TrialSpace(String system, List<Setting> settings, CodeChanges changes, SpaceLimits limits) {
+    this(system, settings, changes, limits, false);
+  }
+
+  private TrialSpace(
+      String system,
+      List<Setting> settings,
+      CodeChanges changes,
+      SpaceLimits limits,
+      boolean walkable) {
     this.system = system;
     this.settings = List.copyOf(settings);
     this.changes = changes;
     this.limits = limits;
+    this.settingDraw = new SettingDraw(settings);
+    this.walkable = walkable;
+  }
+
+  /** Returns the space with walks on a store among its trials. */
+  TrialSpace withWalks() {
+    return new TrialSpace(system, settings, changes, limits, true);
   }
 
   /**
@@ -92,11 +117,11 @@ public final class TrialSpace {
       @Nullable SystemUnderTest baseline,
       SpaceLimits limits) {
     BuildClasses classes = BuildClasses.of(build);
-    CodeChanges changes =
-        baseline == null
-            ? CodeChanges.NONE
-            : CodeChanges.between(classes, BuildClasses.of(baseline));
-    return new TrialSpace(system, BuildSettings.of(classes), changes, limits);
+    BuildClasses old = baseline == null ? classes : BuildClasses.of(baseline);
+    var space =
+        new TrialSpace(
+            system, BuildSettings.of(classes), CodeChanges.between(classes, old), limits);
+    return classes.canBeWalkedLike(old) ? space.withWalks() : space;
   }
 
   /** Returns the settings that a trial may set, by name. */
@@ -123,20 +148,50 @@ public final class TrialSpace {
    * @param number of the trial among those of the seed
    * @throws OrdealException if the limits leave no such trial
    */
-  public RunSpec draw(long seed, int number) {
+  public DrawnTrial draw(long seed, int number) {
     SeededRandom trial = new SeededRandom(seed).split("trial " + number);
     Focus focus = focus(trial.split("focus"));
+    RunSpec run = drawRun(focus, trial);
+    SeededRandom ofWalk = trial.split("walk");
+    boolean walks =
+        walkable
+            && run.cluster().topology() == Topology.SINGLE
+            && ofWalk.nextDouble() < focus.shareOfWalks();
+    return walks ? new DrawnWalk(walk(run, focus, ofWalk)) : new DrawnRun(run);
+  }
+
+  private RunSpec drawRun(Focus focus, SeededRandom trial) {
+    // Some settings rule out a fault, as RocksDB does a power loss. Either may be what a bug needs.
+    int insisting = trial.split("insists").nextBoolean() ? ATTEMPTS_FOR_AIM : 0;
     for (int attempt = 1; ; attempt++) {
       try {
         // The limits may leave no trial in which the method runs.
-        return draw(
-            2 * attempt > MAX_ATTEMPTS ? Focus.NONE : focus, trial.split("attempt " + attempt));
+        Focus possible = 2 * attempt > MAX_ATTEMPTS ? Focus.NONE : focus;
+        return drawRun(possible, attempt <= insisting, trial.split("attempt " + attempt));
       } catch (OrdealException impossible) {
         if (attempt == MAX_ATTEMPTS) {
           throw impossible;
         }
       }
     }
+  }
+
+  /** A walk costs little, so it tries more switches at once than a run. */
+  private StoreWalk walk(RunSpec run, Focus focus, SeededRandom random) {
+    double density = random.pick(List.of(0.0, 0.05, 0.15, 0.3));
+    Map<String, String> properties =
+        settingDraw.draw(Testbed.plan(run), focus, density, random.split("settings"));
+    properties.putAll(WalkDraw.files(random.split("files")));
+    if (random.nextInt(4) == 0) {
+      properties.put("flushDiskType", Flush.SYNC.property());
+    }
+    properties.putAll(limits.properties);
+    // A small defect of both builds ends a walk too. An index in RocksDB needs its broker.
+    boolean exact = random.nextInt(3) == 0 && !properties.containsKey("indexRocksDBEnable");
+    return new StoreWalk(
+        properties,
+        WalkDraw.steps(random.split("steps")),
+        exact ? WalkDemand.EVERYTHING : WalkDemand.MESSAGES);
   }
 
   /**
@@ -192,7 +247,7 @@ public final class TrialSpace {
         .map(Setting::name)
         .filter(name -> !fixed.contains(name) && random.split("drop " + name).nextInt(8) == 0)
         .forEach(properties::remove);
-    Map<String, String> added = drawSettings(plan, focus, VARIED_DENSITY, random);
+    Map<String, String> added = settingDraw.draw(plan, focus, VARIED_DENSITY, random);
     added.keySet().removeAll(fixed);
     added.forEach(properties::putIfAbsent);
     List.copyOf(properties.keySet()).forEach(name -> properties.putAll(companions(name)));
@@ -207,8 +262,12 @@ public final class TrialSpace {
         : Focus.on(random.pick(changes.methods()), random);
   }
 
-  /** Each part has a stream of its own, so that a new setting of the build changes no fault. */
-  private RunSpec draw(Focus focus, SeededRandom random) {
+  /**
+   * Each part has a stream of its own, so that a new setting of the build changes no fault.
+   *
+   * @param insists whether a trial that cannot take all faults of the focus is impossible
+   */
+  private RunSpec drawRun(Focus focus, boolean insists, SeededRandom random) {
     RunSpec bare =
         RunSpec.of("durability")
             .withSystem(system)
@@ -221,7 +280,8 @@ public final class TrialSpace {
     }
     SeededRandom ofSettings = random.split("settings");
     double density = ofSettings.pick(List.of(0.0, 0.02, 0.05, 0.15));
-    Map<String, String> properties = drawSettings(Testbed.plan(bare), focus, density, ofSettings);
+    Map<String, String> properties =
+        settingDraw.draw(Testbed.plan(bare), focus, density, ofSettings);
     boolean wanted = properties.remove(ACTING_MASTER) != null || shape.nextInt(3) == 0;
     properties.keySet().removeAll(companions(ACTING_MASTER).keySet());
     if (wanted && mayAct(bare)) {
@@ -238,7 +298,11 @@ public final class TrialSpace {
     properties.putAll(limits.properties);
     RunSpec calm = withProperties(bare, properties);
     var _ = Testbed.plan(calm);
-    FaultScript script = new FaultDraw(calm, focus, random.split("faults")).script();
+    FaultDraw faults = new FaultDraw(calm, focus, random.split("faults"));
+    FaultScript script = faults.script();
+    if (insists && faults.missedAim()) {
+      throw new ImpossibleException("The cluster cannot take the faults of the focus.");
+    }
     RunSpec run = calm.withFaults(FaultSpec.of(script, calm.faults().recovery(), Pace.EAGER));
     tinyFiles(Testbed.plan(run), random.split("files")).forEach(properties::putIfAbsent);
     RunSpec whole = withProperties(run, properties);
@@ -279,7 +343,7 @@ public final class TrialSpace {
             ? Topology.SINGLE
             : random.pick(aimed.isEmpty() ? allowed : aimed);
     Integer nodes = topology == Topology.CONTROLLER && random.nextBoolean() ? 2 : null;
-    return Servers.of(topology, random.nextInt(3) == 0 ? Flush.ASYNC : Flush.SYNC)
+    return Servers.of(topology, random.nextBoolean() ? Flush.ASYNC : Flush.SYNC)
         .withRuntime(Servers.SIMULATION)
         .withNodes(nodes)
         .withGroups(random.nextInt(topology.elects() ? 24 : 8) == 0 ? 2 : 1)
@@ -287,16 +351,23 @@ public final class TrialSpace {
         .withProperties(limits.properties);
   }
 
+  /**
+   * What a thread has left half done, the next write of any kind may heal. So a trial with faults
+   * inside a method often has one client, and only the feature that makes the method run.
+   */
   private static LoadSpec load(Focus focus, SeededRandom random) {
-    boolean application = random.nextBoolean() || !focus.features().isEmpty();
+    boolean inMethod = focus.aim() == FaultAim.IN_METHOD;
+    boolean least = inMethod && random.nextBoolean();
+    List<Feature> aimed = least ? focus.ownFeatures() : focus.features();
+    boolean application = !aimed.isEmpty() || (!least && random.nextBoolean());
     List<Feature> all =
         Stream.of(Feature.values())
             .filter(feature -> feature != Feature.SENDS && feature != Feature.BACKLOG)
             .toList();
-    List<Feature> features =
-        new ArrayList<>(random.shuffled(all).subList(0, random.pick(List.of(1, 2, 2, 3, 6))));
-    if (!focus.features().isEmpty()) {
-      features.set(0, random.pick(focus.features()));
+    int count = least ? 1 : random.pick(List.of(1, 2, 2, 3, 6));
+    List<Feature> features = new ArrayList<>(random.shuffled(all).subList(0, count));
+    if (!aimed.isEmpty()) {
+      features.set(0, random.pick(aimed));
     }
     String labels =
         String.join(",", features.stream().distinct().sorted().map(Feature::label).toList());
@@ -307,56 +378,13 @@ public final class TrialSpace {
     Integer topics = application || random.nextInt(3) == 0 ? null : 1;
     return new LoadSpec(
         application ? ApplicationWorkload.NAME : "durability",
-        TIME,
+        application && random.nextInt(4) == 0 ? TIME_WITH_WARM_UP : TIME,
         random.pick(List.of(20, 20, 50)),
-        null,
+        inMethod && random.nextInt(4) > 0 ? Integer.valueOf(1) : null,
         new LoadShape(topics, queues, bytes, application ? labels : null),
         false,
         null,
         null);
-  }
-
-  /** The density is the share of the switches that are set, apart from those of the focus. */
-  private Map<String, String> drawSettings(
-      RunPlan plan, Focus focus, double density, SeededRandom random) {
-    double ofRead = share(focus.read());
-    double ofNear = share(focus.near());
-    Servers cluster = plan.request().cluster();
-    Map<String, String> drawn = new TreeMap<>();
-    for (Setting setting : settings) {
-      SeededRandom own = random.split(setting.name());
-      double chance = setting.isSwitch() ? density : density / 4;
-      if (focus.read().contains(setting.name())) {
-        chance = Math.max(chance, setting.isSwitch() ? ofRead : ofRead / 2);
-      } else if (focus.near().contains(setting.name())) {
-        chance = Math.max(chance, setting.isSwitch() ? ofNear : ofNear / 4);
-      }
-      String value = own.pick(setting.values());
-      if (own.nextDouble() < chance
-          && GivenProperties.refusal(
-                  setting.name(),
-                  value,
-                  cluster.topology(),
-                  cluster.flush(),
-                  plan.workload().brokerProperties(),
-                  TIME)
-              .isEmpty()) {
-        drawn.put(setting.name(), value);
-        drawn.putAll(companions(setting.name()));
-      }
-    }
-    return drawn;
-  }
-
-  private double share(Set<String> names) {
-    long switches =
-        settings.stream().filter(one -> one.isSwitch() && names.contains(one.name())).count();
-    return Math.min(0.5, CHANGED_SETTINGS / Math.max(1, switches));
-  }
-
-  /** Returns the properties without which a setting does not work, or has no effect. */
-  public static Map<String, String> companions(String setting) {
-    return BuildSettings.companions(setting);
   }
 
   /** Returns the settings of the smallest store whose recovery is that of a large one. */

@@ -1,4 +1,4 @@
-/** Draws a whole simulated trial from a seed: cluster, settings, load and faults. */
+/** Draws a whole trial from a seed: cluster, settings, load and faults, or a walk on a store. */
 @NullMarked
 package org.ordeal.suite.draw;
 

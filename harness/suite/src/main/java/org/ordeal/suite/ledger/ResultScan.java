@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ordeal.explore.WalkResult;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
@@ -41,6 +42,7 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
           "history.jsonl.gz",
           Seal.NAME,
           ExplorationResults.FILE,
+          WalkResult.FILE,
           ConformanceReport.FILE);
 
   /**

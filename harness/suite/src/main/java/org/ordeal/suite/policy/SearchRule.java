@@ -14,6 +14,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.suite.draw.DrawnTrial;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 import org.ordeal.suite.policy.PlannedRule.PlannedRow;
@@ -21,7 +22,6 @@ import org.ordeal.suite.policy.PlannedRule.PlannedTries;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.RunScenario;
 import org.ordeal.suite.trial.Scenario;
-import org.ordeal.suite.trial.SearchScenario;
 
 /**
  * Trials that a search draws. Each is a kind of its own, so the gate compares its symptoms with the
@@ -64,10 +64,10 @@ public record SearchRule(Scope scope, int trials, Optional<Long> seed) implement
     List<PlannedTries> tries = new ArrayList<>();
     Set<String> set = new HashSet<>();
     for (int number = 0; number < trials; number++) {
-      RunSpec spec = space.draw(first, number);
-      SearchScenario scenario = SearchScenario.of(spec);
+      DrawnTrial trial = space.draw(first, number);
+      Scenario scenario = trial.scenario();
       tries.add(new PlannedTries(scenario, 1, Minimums.ONE, scenario::equals, false));
-      set.addAll(spec.cluster().properties().keySet());
+      set.addAll(trial.settingsOfBrokers());
     }
     List<String> unset = space.unsetSwitches(set);
     List<String> caveats =

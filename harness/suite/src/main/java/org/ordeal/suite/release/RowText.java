@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.explore.WalkResult;
 import org.ordeal.gate.Acceptance;
 import org.ordeal.gate.BuildComparison;
 import org.ordeal.gate.FaultTrials;
@@ -308,6 +309,9 @@ final class RowText {
         advice.addAll(DefectLabels.of(directory, finding.first()));
         if (finding.standing() == Standing.RARE && Files.exists(directory.resolve(SpecFile.NAME))) {
           advice.add("Repeat it: ordeal run --spec " + ShellWords.quoted(directory.toString()));
+        } else if (Files.exists(directory.resolve(WalkResult.FILE))) {
+          advice.add(
+              "Repeat it: ordeal explore --image " + ShellWords.quoted(directory.toString()));
         }
       }
     }

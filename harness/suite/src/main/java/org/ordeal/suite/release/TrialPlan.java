@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ordeal.explore.WalkResult;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.gate.Acceptance;
@@ -46,6 +47,7 @@ import org.ordeal.suite.trial.ImageScenario;
 import org.ordeal.suite.trial.RunScenario;
 import org.ordeal.suite.trial.RunScenario.RunOrigin;
 import org.ordeal.suite.trial.Scenario;
+import org.ordeal.suite.trial.WalkScenario;
 
 /**
  * The scenarios and rows of a policy for one build. It also takes in the results that the gate has
@@ -154,6 +156,9 @@ final class TrialPlan {
                       && !adopted.containsKey(one.id()))
           .findFirst()
           .orElse(new ImageScenario(spec.configuration(), images));
+    }
+    if (Files.exists(directory.resolve(WalkResult.FILE))) {
+      return new WalkScenario(WalkResult.read(directory).walk());
     }
     if (Files.exists(directory.resolve(ConformanceReport.FILE))) {
       return recognise(

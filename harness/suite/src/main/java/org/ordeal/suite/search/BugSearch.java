@@ -21,6 +21,9 @@ import org.ordeal.cluster.systems.ChangedLines;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.ExecutedCode;
 import org.ordeal.cluster.systems.LineCoverage;
+import org.ordeal.explore.WalkResult;
+import org.ordeal.explore.walk.StoreWalk;
+import org.ordeal.explore.walk.WalkOutcome.WalkFailed;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.Occurrence;
@@ -35,6 +38,9 @@ import org.ordeal.suite.Campaign;
 import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Job;
 import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.DrawnTrial;
+import org.ordeal.suite.draw.DrawnTrial.DrawnRun;
+import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.release.DefectLabels;
 import org.ordeal.suite.search.CodeReach.Choice;
@@ -46,8 +52,8 @@ import org.ordeal.suite.search.SymptomRow.SymptomWitness;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.JudgedRun;
 import org.ordeal.suite.trial.JudgedRuns;
+import org.ordeal.suite.trial.Scenario;
 import org.ordeal.suite.trial.Scenario.TryOrder;
-import org.ordeal.suite.trial.SearchScenario;
 
 /**
  * One call of a search: it gives drawn and varied trials to the executor, has their symptoms
@@ -208,28 +214,30 @@ public final class BugSearch implements AutoCloseable {
   private boolean trial(int number, SearchBudget budget, SearchListener listener)
       throws InterruptedException {
     Stopwatch watch = Stopwatch.createStarted();
-    RunSpec spec = begin(number);
-    SearchScenario scenario = SearchScenario.of(spec);
+    DrawnTrial drawn = begin(number);
+    Scenario scenario = drawn.scenario();
     TryResult result = store.make(request.build(), scenario, 0);
-    Map<SymptomKey, SymptomWitness> symptoms = symptoms(number, spec, result, _ -> null);
+    Map<SymptomKey, SymptomWitness> symptoms = symptoms(number, drawn, result, _ -> null);
     Set<CodePlace> passed =
         ExecutedCode.of(directory().resolve(result.id().directory())).orElse(Set.of());
     Set<CodePlace> changed = passed.stream().filter(trials::isChanged).collect(Collectors.toSet());
     if (comparison != null && !symptoms.isEmpty()) {
       synchronized (this) {
-        uncompared.put(number, symptoms(number, spec, result, _ -> Attribution.NEEDS_TRIALS));
+        uncompared.put(number, symptoms(number, drawn, result, _ -> Attribution.NEEDS_TRIALS));
       }
       List<Symptom> shown = reported(result).stream().map(Occurrence::symptom).toList();
       Map<Symptom, Attribution> answers =
-          comparison.compare(number, scenario, result, shown, budget);
+          comparison.compare(number, upToFailure(drawn, result), result, shown, budget);
       if (answers.containsValue(Attribution.NEEDS_TRIALS)) {
         return false;
       }
-      symptoms = symptoms(number, spec, result, answers::get);
+      symptoms = symptoms(number, drawn, result, answers::get);
       symptoms.keySet().removeIf(key -> key.attribution() == null);
     }
+    int walks = drawn instanceof DrawnWalk ? 1 : 0;
     long faults = result.faults().size() - 1L;
-    long acknowledged = result.faults().getFirst().acknowledged();
+    // A search in which only walks have worked has tested no broker.
+    long acknowledged = drawn instanceof DrawnWalk ? 0 : result.faults().getFirst().acknowledged();
     synchronized (this) {
       List<SymptomKey> fresh =
           symptoms.keySet().stream().filter(key -> state.row(key).isEmpty()).toList();
@@ -239,14 +247,14 @@ public final class BugSearch implements AutoCloseable {
       boolean mayBeVaried =
           symptoms.keySet().stream().allMatch(key -> key.attribution() == Attribution.INHERITED);
       CodeReach reach =
-          mayBeVaried
+          mayBeVaried && drawn instanceof DrawnRun(RunSpec spec)
               ? state.reach().after(changed, number, new Parent(spec, !symptoms.isEmpty(), 0))
               : state.reach();
       update(
           state
-              .done(number, request.shard(), spec, passed)
+              .done(number, request.shard(), drawn, passed)
               .with(reach)
-              .plus(new SearchEffort(1, faults, acknowledged, watch.elapsed().toMillis(), 0))
+              .plus(new SearchEffort(1, walks, faults, acknowledged, watch.elapsed().toMillis(), 0))
               .seen(symptoms),
           result.id().directory());
       listener.trialEnded(state, fresh.stream().flatMap(key -> state.row(key).stream()).toList());
@@ -257,38 +265,65 @@ public final class BugSearch implements AutoCloseable {
   /**
    * Returns the trial of a number. Half of them vary the parent of a rare place, if there is one.
    */
-  private synchronized RunSpec begin(int number) {
+  private synchronized DrawnTrial begin(int number) {
     begun.add(number);
-    RunSpec earlier = state.numbers().begun().get(number);
+    DrawnTrial earlier = state.numbers().begun().get(number);
     if (earlier != null) {
       return earlier;
     }
     Optional<Choice> parent =
         new SeededRandom(request.seed()).split("varies " + number).nextBoolean()
-            ? state.reach().rarest(state.effort().trials())
+            ? state.reach().rarest(state.effort().trials() - state.effort().walks())
             : Optional.empty();
-    RunSpec spec =
+    DrawnTrial drawn =
         parent
             .flatMap(one -> trials.vary(one.spec(), one.place(), number))
+            .<DrawnTrial>map(DrawnRun::new)
             .orElseGet(() -> trials.draw(number));
     CodeReach reach = parent.map(one -> state.reach().varied(one.trial())).orElse(state.reach());
-    state = state.begin(number, spec).with(reach);
+    state = state.begin(number, drawn).with(reach);
     store.save(state);
-    return spec;
+    return drawn;
   }
 
   private Map<SymptomKey, SymptomWitness> symptoms(
-      int trial, RunSpec spec, TryResult result, Function<Symptom, @Nullable Attribution> answer) {
+      int trial,
+      DrawnTrial drawn,
+      TryResult result,
+      Function<Symptom, @Nullable Attribution> answer) {
     Map<SymptomKey, SymptomWitness> symptoms = new LinkedHashMap<>();
     String run = result.id().directory();
     for (Occurrence one : reported(result)) {
       List<String> known = DefectLabels.of(directory().resolve(run), one);
       symptoms.put(
           new SymptomKey(
-              spec.cluster().topology(), one.symptom(), answer.apply(one.symptom()), known),
-          new SymptomWitness(trial, spec, run, one.example()));
+              subject(drawn, directory().resolve(run)),
+              one.symptom(),
+              answer.apply(one.symptom()),
+              known),
+          new SymptomWitness(trial, drawn, run, one.example()));
     }
     return symptoms;
+  }
+
+  /** A baseline that fails a later step of a walk must not excuse this one. */
+  private Scenario upToFailure(DrawnTrial drawn, TryResult result) {
+    return drawn instanceof DrawnWalk(StoreWalk walk)
+            && WalkResult.read(directory().resolve(result.id().directory())).outcome()
+                instanceof WalkFailed failed
+        ? new DrawnWalk(walk.with(walk.steps().subList(0, failed.step()))).scenario()
+        : drawn.scenario();
+  }
+
+  /** All failures of a walk are one symptom to the comparison, but not to the reader. */
+  private static String subject(DrawnTrial drawn, Path result) {
+    return switch (drawn) {
+      case DrawnRun(RunSpec spec) -> spec.cluster().topology().label();
+      case DrawnWalk _ ->
+          WalkResult.read(result).outcome() instanceof WalkFailed failed
+              ? "one store (%s after %s)".formatted(failed.anomaly().id(), failed.action().label())
+              : "one store";
+    };
   }
 
   private static List<Occurrence> reported(TryResult result) {
@@ -301,9 +336,9 @@ public final class BugSearch implements AutoCloseable {
    * Shrinks the witness of a row for as long as the share of time allows, and at least by a try.
    */
   private boolean shrink(SymptomKey key, SearchBudget budget) throws InterruptedException {
-    RunSpec failing;
+    DrawnTrial failing;
     synchronized (this) {
-      failing = state.row(key).orElseThrow().witness().spec();
+      failing = state.row(key).orElseThrow().witness().drawn();
     }
     AtomicLong spentMillis = new AtomicLong();
     TrialShrinker shrinker =
@@ -323,7 +358,7 @@ public final class BugSearch implements AutoCloseable {
     boolean finished = shrinker.shrink();
     synchronized (this) {
       SymptomWitness witness = state.row(key).orElseThrow().witness();
-      SearchProgress after = state.plus(new SearchEffort(0, 0, 0, 0, spentMillis.get()));
+      SearchProgress after = state.plus(new SearchEffort(0, 0, 0, 0, 0, spentMillis.get()));
       // Symptoms that have followed this one through all steps have their cause in the same parts.
       for (SymptomRow row : finished ? state.rows() : List.<SymptomRow>of()) {
         if (row.witness().directory().equals(witness.directory())) {
@@ -336,22 +371,24 @@ public final class BugSearch implements AutoCloseable {
     return finished;
   }
 
-  private boolean isKnownToPass(SymptomKey key, RunSpec smaller) {
-    try {
-      var _ = Testbed.plan(smaller);
-    } catch (OrdealException impossible) {
-      return true;
+  private boolean isKnownToPass(SymptomKey key, DrawnTrial smaller) {
+    if (smaller instanceof DrawnRun(RunSpec spec)) {
+      try {
+        var _ = Testbed.plan(spec);
+      } catch (OrdealException impossible) {
+        return true;
+      }
     }
     return store
-        .recall(request.build(), SearchScenario.of(smaller), 0)
+        .recall(request.build(), smaller.scenario(), 0)
         .filter(
             old -> old.occurrences().stream().noneMatch(one -> one.symptom().equals(key.symptom())))
         .isPresent();
   }
 
   /** Runs a smaller trial. If it shows a symptom, it replaces the witness wherever it can. */
-  private boolean adoptIfFailing(SymptomKey key, RunSpec smaller) throws InterruptedException {
-    TryResult result = store.make(request.build(), SearchScenario.of(smaller), 0);
+  private boolean adoptIfFailing(SymptomKey key, DrawnTrial smaller) throws InterruptedException {
+    TryResult result = store.make(request.build(), smaller.scenario(), 0);
     synchronized (this) {
       SymptomWitness old = state.row(key).orElseThrow().witness();
       Map<SymptomKey, SymptomWitness> shown =

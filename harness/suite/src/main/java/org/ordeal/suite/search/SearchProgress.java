@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.run.RunSpec;
 import org.ordeal.suite.Shard;
+import org.ordeal.suite.draw.DrawnTrial;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
 import org.ordeal.suite.search.SymptomRow.SymptomWitness;
 
@@ -28,7 +28,7 @@ import org.ordeal.suite.search.SymptomRow.SymptomWitness;
  * with the number of trials. Immutable.
  *
  * @param numbers which trials are done, and which are begun
- * @param settings the names of all that some trial has set
+ * @param settings the names of all that some run has set
  * @param rows the most urgent first
  * @param coverage of the changed lines, by the first run of each trial
  */
@@ -48,7 +48,7 @@ public record SearchProgress(
    * @param begun trials that are not done. A later call must make the same, although it would now
    *     vary other parents: their symptoms may be waiting for a comparison
    */
-  public record TrialNumbers(int next, Set<Integer> ahead, Map<Integer, RunSpec> begun) {
+  public record TrialNumbers(int next, Set<Integer> ahead, Map<Integer, DrawnTrial> begun) {
     static final TrialNumbers NONE = new TrialNumbers(0, Set.of(), Map.of());
 
     public TrialNumbers {
@@ -56,9 +56,9 @@ public record SearchProgress(
       begun = Collections.unmodifiableMap(new TreeMap<>(begun));
     }
 
-    TrialNumbers begin(int trial, RunSpec spec) {
-      Map<Integer, RunSpec> open = new HashMap<>(begun);
-      open.put(trial, spec);
+    TrialNumbers begin(int trial, DrawnTrial drawn) {
+      Map<Integer, DrawnTrial> open = new HashMap<>(begun);
+      open.put(trial, drawn);
       return new TrialNumbers(next, ahead, open);
     }
 
@@ -76,15 +76,17 @@ public record SearchProgress(
   /**
    * The work of all calls of a search. Times are sums over the tries, which run side by side.
    *
+   * @param walks those among the trials
    * @param faults those that took effect in drawn trials
-   * @param acknowledged messages of drawn trials
+   * @param acknowledged messages of drawn runs
    * @param trialMillis of drawn trials and their comparison with the baseline
    */
   public record SearchEffort(
-      int trials, long faults, long acknowledged, long trialMillis, long shrinkMillis) {
+      int trials, int walks, long faults, long acknowledged, long trialMillis, long shrinkMillis) {
     SearchEffort plus(SearchEffort more) {
       return new SearchEffort(
           trials + more.trials,
+          walks + more.walks,
           faults + more.faults,
           acknowledged + more.acknowledged,
           trialMillis + more.trialMillis,
@@ -101,7 +103,7 @@ public record SearchProgress(
   static SearchProgress before(LineCoverage changedLines) {
     return new SearchProgress(
         TrialNumbers.NONE,
-        new SearchEffort(0, 0, 0, 0, 0),
+        new SearchEffort(0, 0, 0, 0, 0, 0),
         Set.of(),
         List.of(),
         changedLines,
@@ -123,13 +125,13 @@ public record SearchProgress(
     return rows.stream().filter(row -> row.key().equals(key)).findFirst();
   }
 
-  SearchProgress begin(int trial, RunSpec spec) {
-    return new SearchProgress(numbers.begin(trial, spec), effort, settings, rows, coverage, reach);
+  SearchProgress begin(int trial, DrawnTrial drawn) {
+    return new SearchProgress(numbers.begin(trial, drawn), effort, settings, rows, coverage, reach);
   }
 
   /** Takes a trial with all places that it has passed. */
-  SearchProgress done(int trial, Shard shard, RunSpec spec, Set<CodePlace> passed) {
-    Set<String> set = Sets.union(settings, spec.cluster().properties().keySet());
+  SearchProgress done(int trial, Shard shard, DrawnTrial drawn, Set<CodePlace> passed) {
+    Set<String> set = Sets.union(settings, drawn.settingsOfBrokers());
     return new SearchProgress(
         numbers.done(trial, shard), effort, set, rows, coverage.after(passed), reach);
   }

@@ -24,7 +24,7 @@ import org.ordeal.suite.ledger.TryEntry;
 import org.ordeal.suite.ledger.TryEntry.TryEnd;
 import org.ordeal.suite.ledger.TryLedger;
 import org.ordeal.suite.trial.BuildName;
-import org.ordeal.suite.trial.SearchScenario;
+import org.ordeal.suite.trial.Scenario;
 
 /**
  * The directory of one search: its state, the ledger of all its tries, and the runs that are the
@@ -33,7 +33,7 @@ import org.ordeal.suite.trial.SearchScenario;
 final class SearchStore implements AutoCloseable {
   /** Makes one try below a folder, and returns its result with the directory of its run. */
   interface TryMaker {
-    TryResult make(SearchScenario scenario, String system, TryId id, Path folder)
+    TryResult make(Scenario scenario, String system, TryId id, Path folder)
         throws IOException, InterruptedException;
   }
 
@@ -103,7 +103,7 @@ final class SearchStore implements AutoCloseable {
   }
 
   /** Returns the result of a try that was made before; its run may be gone. */
-  Optional<TryResult> recall(BuildName build, SearchScenario scenario, int number) {
+  Optional<TryResult> recall(BuildName build, Scenario scenario, int number) {
     return Optional.ofNullable(earlier.get(new TryKey(build.digest(), scenario.id(), number)));
   }
 
@@ -117,7 +117,7 @@ final class SearchStore implements AutoCloseable {
    *
    * @return its directory is relative to that of the search
    */
-  TryResult make(BuildName build, SearchScenario scenario, int number) throws InterruptedException {
+  TryResult make(BuildName build, Scenario scenario, int number) throws InterruptedException {
     long seed = scenario.seed(build.digest(), number);
     TryId id =
         new TryId(scenario.id(), scenario.cluster(), number, seed, Instant.now().toString(), "");

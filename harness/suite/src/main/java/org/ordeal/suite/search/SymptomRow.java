@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.Symptom;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.suite.draw.DrawnTrial;
 
 /**
  * Equal symptoms of a search. Immutable.
@@ -29,12 +28,13 @@ public record SymptomRow(SymptomKey key, int trials, SymptomWitness witness, boo
   /**
    * The facts by which symptoms are equal.
    *
+   * @param subject the topology, or the store of a walk with the way in which it failed
    * @param attribution null without a baseline
    * @param known a sentence for each known defect that it looks like. They keep a new cause from
    *     hiding in the row of a known one, and decide nothing
    */
   public record SymptomKey(
-      Topology topology, Symptom symptom, @Nullable Attribution attribution, List<String> known) {}
+      String subject, Symptom symptom, @Nullable Attribution attribution, List<String> known) {}
 
   /**
    * The smallest run that shows a symptom.
@@ -43,9 +43,9 @@ public record SymptomRow(SymptomKey key, int trials, SymptomWitness witness, boo
    * @param directory of the run, relative to that of the search
    * @param example the sentence of its verdict
    */
-  public record SymptomWitness(int trial, RunSpec spec, String directory, String example) {
+  public record SymptomWitness(int trial, DrawnTrial drawn, String directory, String example) {
     SymptomWitness in(Path search) {
-      return new SymptomWitness(trial, spec, search.resolve(directory).toString(), example);
+      return new SymptomWitness(trial, drawn, search.resolve(directory).toString(), example);
     }
   }
 

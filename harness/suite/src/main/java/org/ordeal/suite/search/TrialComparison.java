@@ -14,7 +14,7 @@ import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
 import org.ordeal.suite.trial.BuildName;
-import org.ordeal.suite.trial.SearchScenario;
+import org.ordeal.suite.trial.Scenario;
 
 /**
  * Compares the symptoms of a search's trials with the baseline, by the gate's comparison. It
@@ -44,7 +44,7 @@ final class TrialComparison {
    */
   Map<Symptom, Attribution> compare(
       int number,
-      SearchScenario scenario,
+      Scenario scenario,
       TryResult first,
       Collection<Symptom> symptoms,
       SearchBudget budget)
@@ -77,11 +77,11 @@ final class TrialComparison {
 
   /** The tries of one trial on both builds. */
   private final class TrialTries {
-    private final SearchScenario scenario;
+    private final Scenario scenario;
     private final List<TryResult> own = new ArrayList<>();
     private final List<TryResult> earlier = new ArrayList<>();
 
-    TrialTries(SearchScenario scenario, TryResult first) {
+    TrialTries(Scenario scenario, TryResult first) {
       this.scenario = scenario;
       own.add(first);
     }

@@ -3,13 +3,14 @@ package org.ordeal.suite.search;
 import java.util.Optional;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.suite.draw.DrawnTrial;
 import org.ordeal.suite.draw.TrialSpace;
 
 /** The trials of one search. Thread-safe. */
 interface TrialSource {
 
   /** Returns the trial that the seed gives for a number. */
-  RunSpec draw(int number);
+  DrawnTrial draw(int number);
 
   /** Returns a trial like one that has passed a place; empty if none was found. */
   Optional<RunSpec> vary(RunSpec parent, CodePlace place, int number);
@@ -20,7 +21,7 @@ interface TrialSource {
   static TrialSource of(TrialSpace space, long seed) {
     return new TrialSource() {
       @Override
-      public RunSpec draw(int number) {
+      public DrawnTrial draw(int number) {
         return space.draw(seed, number);
       }
 

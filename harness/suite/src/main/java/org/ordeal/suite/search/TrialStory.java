@@ -1,11 +1,17 @@
 package org.ordeal.suite.search;
 
+import static org.ordeal.history.text.Plurals.counted;
+
 import com.google.common.base.Joiner;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.ordeal.cluster.Systems;
+import org.ordeal.explore.walk.StoreWalk;
+import org.ordeal.explore.walk.WalkStep;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.model.configuration.Secrets;
@@ -14,13 +20,38 @@ import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ScriptStep;
+import org.ordeal.suite.draw.DrawnTrial;
+import org.ordeal.suite.draw.DrawnTrial.DrawnRun;
+import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.TrialSpace;
+import org.ordeal.suite.draw.WalkDraw;
 
 /** Tells a trial in a few sentences: the cluster, its settings, the load, and each round. */
 public final class TrialStory {
+  private static final int MAX_TOLD_STEPS = 15;
+
   private TrialStory() {}
 
-  public static List<String> of(RunSpec run) {
+  public static List<String> of(DrawnTrial trial) {
+    return switch (trial) {
+      case DrawnRun(RunSpec spec) -> of(spec);
+      case DrawnWalk(StoreWalk walk) -> of(walk);
+    };
+  }
+
+  private static List<String> of(StoreWalk walk) {
+    List<String> lines =
+        new ArrayList<>(List.of("Start one store with tiny files, without its broker."));
+    lines.addAll(setting(Maps.filterKeys(walk.properties(), name -> !WalkDraw.isOfFiles(name))));
+    walk.steps().stream().limit(MAX_TOLD_STEPS).map(WalkStep::describe).forEach(lines::add);
+    if (walk.steps().size() > MAX_TOLD_STEPS) {
+      lines.add(
+          "Take %s.".formatted(counted(walk.steps().size() - MAX_TOLD_STEPS, "further step")));
+    }
+    return lines;
+  }
+
+  private static List<String> of(RunSpec run) {
     List<String> lines = new ArrayList<>();
     Servers cluster = run.cluster();
     lines.add(
@@ -37,9 +68,10 @@ public final class TrialStory {
     lines.addAll(settings(run));
     LoadShape shape = run.load().shape();
     lines.add(
-        "Send %d messages a second%s%s."
+        "Send %d messages a second%s%s%s."
             .formatted(
                 run.load().rate(),
+                Objects.equals(run.load().clients(), 1) ? " from one client" : "",
                 shape.messageBytes() == null
                     ? ""
                     : ", of %d bytes each".formatted(shape.messageBytes()),
@@ -70,10 +102,14 @@ public final class TrialStory {
       lines.add("Give the store small files.");
       others.entrySet().removeAll(small.entrySet());
     }
-    if (!others.isEmpty()) {
-      lines.add("Set %s.".formatted(Joiner.on(", ").withKeyValueSeparator('=').join(others)));
-    }
+    lines.addAll(setting(others));
     return lines;
+  }
+
+  private static List<String> setting(Map<String, String> properties) {
+    return properties.isEmpty()
+        ? List.of()
+        : List.of("Set %s.".formatted(Joiner.on(", ").withKeyValueSeparator('=').join(properties)));
   }
 
   private static String moment(ScriptStep step) {

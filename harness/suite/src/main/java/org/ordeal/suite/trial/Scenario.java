@@ -18,8 +18,12 @@ import org.ordeal.runner.run.Progress;
 import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Testbed;
 
-/** Tries that differ only in build and seed: runs, explorations or conformance cases. Immutable. */
-public sealed interface Scenario permits RunScenario, SearchScenario, ImageScenario, CaseScenario {
+/**
+ * Tries that differ only in build and seed: runs, walks, explorations or conformance cases.
+ * Immutable.
+ */
+public sealed interface Scenario
+    permits RunScenario, SearchScenario, WalkScenario, ImageScenario, CaseScenario {
 
   /** Returns a digest of all that decides the outcome, but for build and seed. */
   String id();

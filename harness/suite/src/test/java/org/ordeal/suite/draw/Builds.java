@@ -27,6 +27,8 @@ final class Builds {
         public boolean isOnByDefault() { return onByDefault; }
         public boolean isNearSwitch() { return nearSwitch; }
         boolean guardSwitch; public boolean isGuardSwitch() { return guardSwitch; }
+        boolean selectingSwitch; public boolean isSelectingSwitch() { return selectingSwitch; }
+        boolean deepSwitch; public boolean isDeepSwitch() { return deepSwitch; }
         public String getStoreType() { return storeType; }
         public boolean isInRocksDb() { return getStoreType().endsWith("DB"); }
       }
@@ -37,13 +39,21 @@ final class Builds {
       package org.apache.rocketmq.store;
       public class CommitLog implements Loadable {
         org.apache.rocketmq.store.config.MessageStoreConfig config;
+        Queues queues;
         int recover() { return config.isNewSwitch() && config.isInRocksDb() ? EXPRESSION : 0; }
         public int load() { return config.isNearSwitch() ? recover() : 0; }
         Object flush() { return (Runnable) () -> System.out.println(config.isOnByDefault()); }
       }
       interface Loadable { int load(); }
       class Timer { int start(Loadable log) { return log.load(); } }
+      class Queues { int size() { return 0; } }
+      class OtherQueues extends Queues {
+        CommitLog log;
+        int size() { return count(); }
+        int count() { return log.config.isDeepSwitch() ? 1 : 2; }
+      }
       class Store {
+        Queues queues(CommitLog log) { return log.config.isSelectingSwitch() ? new OtherQueues() : null; }
         Object open(CommitLog log) { return log.config.isGuardSwitch() ? log.flush() : null; }
       }
       """;

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.systems.CodePlace;
+import org.ordeal.explore.walk.StoreWalk;
+import org.ordeal.explore.walk.WalkStep;
+import org.ordeal.explore.walk.WalkStep.WalkAction;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Topology;
@@ -25,6 +28,8 @@ import org.ordeal.model.run.ScriptStep;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.plan.CompoundFault;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.suite.draw.DrawnTrial.DrawnRun;
+import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 
 class TrialSpaceTest {
@@ -38,7 +43,9 @@ class TrialSpaceTest {
   @TempDir private Path directory;
 
   private static List<RunSpec> draw(TrialSpace space, int count) {
-    return IntStream.range(0, count).mapToObj(number -> space.draw(1, number)).toList();
+    return IntStream.range(0, count)
+        .mapToObj(number -> ((DrawnRun) space.draw(1, number)).spec())
+        .toList();
   }
 
   private static TrialSpace space(CodeChanges changes) {
@@ -147,12 +154,12 @@ class TrialSpaceTest {
 
   @Test
   void shouldDrawTheSameTrialForASeedAndANumber() {
-    RunSpec trial = space(CodeChanges.NONE).draw(7, 3);
+    DrawnTrial trial = space(CodeChanges.NONE).draw(7, 3);
 
     assertThat(space(CodeChanges.NONE).draw(7, 3)).isEqualTo(trial);
     assertThat(space(CodeChanges.NONE).draw(7, 4)).isNotEqualTo(trial);
     assertThat(space(CodeChanges.NONE).draw(8, 3)).isNotEqualTo(trial);
-    assertThat(Documents.strict("trial", Documents.text(trial), RunSpec.class)).isEqualTo(trial);
+    assertThat(Documents.strict("trial", Documents.text(trial), DrawnTrial.class)).isEqualTo(trial);
   }
 
   @Test
@@ -182,6 +189,73 @@ class TrialSpaceTest {
     assertThat(trials).anyMatch(run -> run.cluster().logStart() > Integer.MAX_VALUE);
     assertThat(setting(trials, "enableAcceleratedRecovery"))
         .isGreaterThan(2 * setting(trials, "writeWithoutMmap"));
+  }
+
+  private static List<StoreWalk> walks(TrialSpace space, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(number -> space.withWalks().draw(1, number))
+        .flatMap(one -> one instanceof DrawnWalk(StoreWalk walk) ? Stream.of(walk) : Stream.empty())
+        .toList();
+  }
+
+  @Test
+  void shouldWalkWhereTheStoreHasChangedWithAllOrSomeKindsOfStep() {
+    List<StoreWalk> walks = walks(space(changed("store/CommitLog", "writeWithoutMmap")), 30);
+
+    assertThat(walks)
+        .hasSizeBetween(6, 20)
+        .anyMatch(walk -> walk.properties().containsKey("writeWithoutMmap"))
+        .anyMatch(walk -> walk.steps().stream().noneMatch(one -> one.action() == WalkAction.KILL))
+        .allMatch(walk -> "4096".equals(walk.properties().get("mappedFileSizeCommitLog")));
+    assertThat(walks.stream().flatMap(walk -> walk.steps().stream()).map(WalkStep::action))
+        .contains(WalkAction.values());
+    DrawnTrial first = new DrawnWalk(walks.getFirst());
+    assertThat(Documents.strict("walk", Documents.text(first), DrawnTrial.class)).isEqualTo(first);
+  }
+
+  @Test
+  void shouldWalkSeldomForOtherCodeAndNeverWithoutASingleBroker() {
+    var replicated = new SpaceLimits(List.of(Topology.DLEDGER), Map.of());
+
+    assertThat(walks(space(changed("broker/schedule/Service")), 20)).hasSizeLessThan(4);
+    assertThat(walks(new TrialSpace(APACHE, SETTINGS, CodeChanges.NONE, replicated), 6)).isEmpty();
+  }
+
+  @Test
+  void shouldNotHealWhatAnErrorInAMethodHasLeft() {
+    List<RunSpec> inMethod =
+        draw(space(changed("store/Log")), 40).stream()
+            .filter(run -> faults(run).filter(one -> one.endsWith("@in=Log.run")).count() >= 8)
+            .toList();
+
+    assertThat(inMethod)
+        .hasSizeGreaterThan(5)
+        .noneMatch(run -> faults(run).anyMatch(fault -> fault.startsWith("restart")))
+        .filteredOn(run -> Objects.equals(run.load().clients(), 1))
+        .hasSizeGreaterThan(inMethod.size() / 2);
+  }
+
+  @Test
+  void shouldInjectACompoundFaultWhosePreconditionTheLoadCannotMeet() {
+    assertThat(draw(space(changed("broker/transaction/Service")), 30))
+        .filteredOn(run -> "transactions".equals(run.load().shape().features()))
+        .anyMatch(run -> faults(run).anyMatch(fault -> fault.startsWith("disk-nearly-full")));
+  }
+
+  @Test
+  void shouldFindTheSwitchesOfALambdaAndOfTheImplementationsThatItCalls() throws IOException {
+    String lambda = "((java.util.function.IntSupplier) () -> queues.size() + N).getAsInt()";
+
+    CodeChanges changes =
+        CodeChanges.between(
+            Builds.with(lambda.replace("N", "2"), directory),
+            Builds.with(lambda.replace("N", "1"), directory));
+
+    assertThat(changes.methods())
+        .singleElement()
+        .matches(method -> method.name().startsWith("lambda$recover"))
+        .extracting(ChangedMethod::near)
+        .isEqualTo(Set.of("newSwitch", "storeType", "selectingSwitch", "deepSwitch"));
   }
 
   @Test

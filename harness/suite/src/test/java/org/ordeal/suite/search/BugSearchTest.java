@@ -27,6 +27,14 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.ExecutedCode;
 import org.ordeal.cluster.systems.LineCoverage;
+import org.ordeal.explore.WalkResult;
+import org.ordeal.explore.walk.StoreWalk;
+import org.ordeal.explore.walk.StoreWalk.WalkDemand;
+import org.ordeal.explore.walk.WalkOutcome;
+import org.ordeal.explore.walk.WalkOutcome.WalkFailed;
+import org.ordeal.explore.walk.WalkOutcome.WalkPassed;
+import org.ordeal.explore.walk.WalkStep;
+import org.ordeal.explore.walk.WalkStep.WalkAction;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Harm;
@@ -36,6 +44,7 @@ import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
@@ -48,15 +57,23 @@ import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ScriptStep;
+import org.ordeal.model.store.Documents;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
+import org.ordeal.suite.draw.DrawnTrial;
+import org.ordeal.suite.draw.DrawnTrial.DrawnRun;
+import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.trial.BuildName;
+import org.ordeal.suite.trial.JudgedRun;
+import org.ordeal.suite.trial.JudgedRuns;
 import org.ordeal.suite.trial.RunScenario;
+import org.ordeal.suite.trial.Scenario;
 import org.ordeal.suite.trial.SearchScenario;
+import org.ordeal.suite.trial.WalkScenario;
 
 /** The clusters are replaced by a rule that says which trials lose a message. */
 class BugSearchTest {
@@ -71,7 +88,21 @@ class BugSearchTest {
   private static final LineCoverage CHANGED =
       new LineCoverage(0, Map.of("store.Log", List.of(1, 2, 3, 4)), 0);
 
+  private static final StoreWalk WALK =
+      new StoreWalk(
+          Map.of("writeWithoutMmap", "true", "useABSLock", "true", "maxIndexNum", "20"),
+          List.of(
+              WalkStep.send(2, 0, 100),
+              WalkStep.of(WalkAction.EXPIRE, 1),
+              WalkStep.of(WalkAction.KILL, 0),
+              WalkStep.of(WalkAction.TRUNCATE, 2),
+              WalkStep.send(1, 1, 100)),
+          WalkDemand.MESSAGES);
+
   @TempDir private Path store;
+
+  private int numberOfWalk = -1;
+  private int failingStepOfBaseline = WALK.steps().size();
 
   private final List<RunSpec> made = new CopyOnWriteArrayList<>();
   private final Interruption interruption = new Interruption();
@@ -90,8 +121,8 @@ class BugSearchTest {
   private final TrialSource trials =
       new TrialSource() {
         @Override
-        public RunSpec draw(int number) {
-          return drawn.apply(number);
+        public DrawnTrial draw(int number) {
+          return number == numberOfWalk ? new DrawnWalk(WALK) : new DrawnRun(drawn.apply(number));
         }
 
         @Override
@@ -152,9 +183,15 @@ class BugSearchTest {
                 new FaultScript(null, null, List.of(), rounds), Duration.ofMinutes(1), Pace.EAGER));
   }
 
-  private TryResult make(SearchScenario scenario, String system, TryId id, Path folder)
+  private TryResult make(Scenario scenario, String system, TryId id, Path folder)
       throws IOException {
-    RunSpec run = scenario.run().spec().withSystem(system).withSeed(id.seed());
+    if (scenario instanceof WalkScenario(StoreWalk walk)) {
+      Path directory = Files.createDirectory(folder.resolve("run"));
+      Documents.write(
+          directory.resolve(WalkResult.FILE), new WalkResult(system, walk, outcome(system, walk)));
+      return scenario.read(id.in(directory), new JudgedRuns(JudgedRun::of));
+    }
+    RunSpec run = ((SearchScenario) scenario).run().spec().withSystem(system).withSeed(id.seed());
     made.add(run);
     Path directory = Files.createDirectory(folder.resolve("run"));
     ExecutedCode.write(
@@ -176,6 +213,26 @@ class BugSearchTest {
                     besideTheLoss.stream().filter(_ -> id.number() % 3 == 0))
                 .toList()
             : List.of());
+  }
+
+  /** The fork needs a switch, an expiry and a truncation. */
+  private WalkOutcome outcome(String system, StoreWalk walk) {
+    if (!system.equals(FORK.system())) {
+      return walk.steps().size() < failingStepOfBaseline
+          ? new WalkPassed(5)
+          : new WalkFailed(
+              2, failingStepOfBaseline, WalkAction.KILL, AnomalyKind.DOES_NOT_START, "Down.");
+    }
+    List<WalkAction> actions = walk.steps().stream().map(WalkStep::action).toList();
+    return walk.properties().containsKey("writeWithoutMmap")
+            && actions.containsAll(List.of(WalkAction.EXPIRE, WalkAction.TRUNCATE))
+        ? new WalkFailed(
+            5,
+            actions.indexOf(WalkAction.TRUNCATE) + 1,
+            WalkAction.TRUNCATE,
+            AnomalyKind.UNREADABLE,
+            "Hidden.")
+        : new WalkPassed(5);
   }
 
   private BugSearch open() {
@@ -212,6 +269,48 @@ class BugSearchTest {
         .singleElement()
         .returns(Attribution.REGRESSION, row -> row.key().attribution());
     assertThat(made).hasSizeLessThan(20);
+  }
+
+  @Test
+  void shouldCompareAndShrinkAWalkAndReadItInALaterCall() throws Exception {
+    baseline = OLD;
+    numberOfWalk = 0;
+
+    assertThat(search(1, false).effort().walks()).isEqualTo(1);
+    SymptomRow row = search(1, true).rows().getFirst();
+
+    assertThat(row.key().attribution()).isEqualTo(Attribution.REGRESSION);
+    assertThat(row.key().subject()).isEqualTo("one store (unreadable after truncate)");
+    assertThat(TrialStory.of(row.witness().drawn()))
+        .containsExactly(
+            "Start one store with tiny files, without its broker.",
+            "Set writeWithoutMmap=true.",
+            "Let up to 1 file of the log expire.",
+            "Truncate the log by up to 2 messages.");
+    assertThat(row.witness().drawn().properties()).containsKey("maxIndexNum");
+  }
+
+  @Test
+  void shouldNotBlameAWalkThatTheBaselineFailsEarlierInAnotherWay() throws Exception {
+    baseline = OLD;
+    numberOfWalk = 0;
+    failingStepOfBaseline = 3;
+
+    assertThat(search(1, false).rows())
+        .singleElement()
+        .returns(Attribution.INHERITED, row -> row.key().attribution());
+  }
+
+  @Test
+  void shouldNotPassOnWalksAlone() throws Exception {
+    baseline = OLD;
+    numberOfWalk = 0;
+    failingStepOfBaseline = 1;
+
+    SearchProgress state = search(1, false);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(state.settings()).isEmpty();
   }
 
   @Test
@@ -300,7 +399,7 @@ class BugSearchTest {
 
     assertThat(state.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(state.rows()).hasSize(1).allMatch(row -> row.trials() == 3 && row.shrunk());
-    assertThat(TrialStory.of(state.rows().getFirst().witness().spec()))
+    assertThat(TrialStory.of(state.rows().getFirst().witness().drawn()))
         .containsExactly(
             "Start a group of one broker with SYNC_FLUSH: topology single.",
             "Set writeWithoutMmap=true.",
@@ -323,14 +422,13 @@ class BugSearchTest {
             "true");
     Map<String, String> all = new TreeMap<>(trial(0).cluster().properties());
     all.putAll(needed);
-    List<RunSpec> failing = new ArrayList<>();
+    List<DrawnTrial> failing = new ArrayList<>();
     TrialShrinker.ShrinkTest test =
-        run ->
-            run.cluster().properties().containsKey("mappedFileSizeCommitLog") && failing.add(run);
-    RunSpec large = trial(0).withCluster(trial(0).cluster().withProperties(all));
+        run -> run.properties().containsKey("mappedFileSizeCommitLog") && failing.add(run);
+    var large = new DrawnRun(trial(0).withCluster(trial(0).cluster().withProperties(all)));
 
     assertThat(new TrialShrinker(large, Set.of("useABSLock"), test, () -> true).shrink()).isTrue();
-    assertThat(failing.getLast().cluster().properties()).isEqualTo(needed);
+    assertThat(failing.getLast().properties()).isEqualTo(needed);
   }
 
   @Test
@@ -339,7 +437,7 @@ class BugSearchTest {
     Map<String, String> all = new TreeMap<>(TrialSpace.smallestStore(Systems.traits(run.system())));
     all.put("mappedFileSizeCommitLog", "65536");
 
-    assertThat(TrialStory.of(run.withCluster(run.cluster().withProperties(all))))
+    assertThat(TrialStory.of(new DrawnRun(run.withCluster(run.cluster().withProperties(all)))))
         .containsSequence("Give the store small files.", "Set mappedFileSizeCommitLog=65536.");
   }
 
@@ -477,7 +575,8 @@ class BugSearchTest {
 
     try (BugSearch idle = open()) {
       idle.run(new SearchBudget(Instant.MIN, 3, false), (_, _) -> {});
-      SearchProgress judged = idle.state().plus(new SearchProgress.SearchEffort(1, 1, 100, 1, 0));
+      SearchProgress judged =
+          idle.state().plus(new SearchProgress.SearchEffort(1, 0, 1, 100, 1, 0));
       assertThat(judged.verdict()).as("with a trial only begun").isEqualTo(Verdict.UNKNOWN);
     }
     drawn = _ -> trial(0); // A later call may vary other parents.

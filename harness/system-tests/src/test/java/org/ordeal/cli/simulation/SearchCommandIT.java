@@ -36,13 +36,13 @@ class SearchCommandIT {
     CommandRun again = search("--trials=1");
 
     assertThat(first.code()).as(first.output()).isZero();
-    assertThat(first.output()).contains("\"verdict\":\"pass\"", "Simulated trials: 1.");
-    assertThat(again.output()).contains("Continuing after 1 trials", "Simulated trials: 1.");
+    assertThat(first.output()).contains("\"verdict\":\"pass\"", "Trials: 1.");
+    assertThat(again.output()).contains("Continuing after 1 trials", "Trials: 1.");
     assertThat(FileTree.files(store))
         .extracting(file -> file.getFileName().toString())
         .containsExactlyInAnyOrder("search.json", "subject.json", "ledger.jsonl", "lock");
     assertThat(CommandRun.of("search", "--merge=" + store).output())
-        .contains("Simulated trials: 1.", "No simulated trial has shown a symptom.");
+        .contains("Trials: 1.", "No trial has shown a symptom.");
   }
 
   @Test
