@@ -87,12 +87,12 @@ record Focus(
         : new Focus(Optional.of(method), words, callerWords, FaultAim.ANYWHERE, List.of());
   }
 
-  /** Returns the share of walks among the trials of a single broker. */
+  /** Returns the share of walks among its trials. Five walks cost as much as one run. */
   double shareOfWalks() {
     if (method.isEmpty()) {
-      return 0.4;
+      return 0.2;
     }
-    return aim != FaultAim.IN_METHOD && OF_WALKS.matcher(method.get().owner()).matches() ? 0.6 : 0;
+    return aim != FaultAim.IN_METHOD && OF_WALKS.matcher(method.get().owner()).matches() ? 0.75 : 0;
   }
 
   private static List<String> wordsOf(String method) {

@@ -155,7 +155,7 @@ public final class TrialSpace {
     SeededRandom ofWalk = trial.split("walk");
     boolean walks =
         walkable
-            && run.cluster().topology() == Topology.SINGLE
+            && (limits.topologies.isEmpty() || limits.topologies.contains(Topology.SINGLE))
             && ofWalk.nextDouble() < focus.shareOfWalks();
     return walks ? new DrawnWalk(walk(run, focus, ofWalk)) : new DrawnRun(run);
   }
