@@ -30,10 +30,6 @@ record Focus(
   static final Focus NONE =
       new Focus(Optional.empty(), List.of(), List.of(), FaultAim.ANYWHERE, List.of());
 
-  /** The classes that a walk runs. */
-  private static final Pattern OF_WALKS =
-      Pattern.compile("org/apache/rocketmq/store/(?!timer/|ha/|dledger/|pop/|transaction/).*");
-
   /** The choice of a trial's faults. */
   enum FaultAim {
     /** Errors and pauses of a thread inside the method. */
@@ -85,14 +81,6 @@ record Focus(
     return sixth < 5 && !faults.isEmpty()
         ? new Focus(Optional.of(method), words, callerWords, FaultAim.SUBSYSTEM, faults)
         : new Focus(Optional.of(method), words, callerWords, FaultAim.ANYWHERE, List.of());
-  }
-
-  /** Returns the share of walks among its trials. Five walks cost as much as one run. */
-  double shareOfWalks() {
-    if (method.isEmpty()) {
-      return 0.2;
-    }
-    return aim != FaultAim.IN_METHOD && OF_WALKS.matcher(method.get().owner()).matches() ? 0.75 : 0;
   }
 
   private static List<String> wordsOf(String method) {

@@ -150,13 +150,15 @@ public final class TrialSpace {
    */
   public DrawnTrial draw(long seed, int number) {
     SeededRandom trial = new SeededRandom(seed).split("trial " + number);
-    Focus focus = focus(trial.split("focus"));
-    RunSpec run = drawRun(focus, trial);
     SeededRandom ofWalk = trial.split("walk");
+    List<ChangedMethod> ofStore = changes.methods().stream().filter(WalkDraw::runs).toList();
     boolean walks =
         walkable
             && (limits.topologies.isEmpty() || limits.topologies.contains(Topology.SINGLE))
-            && ofWalk.nextDouble() < focus.shareOfWalks();
+            // Three walks cost less than one run.
+            && ofWalk.nextInt(4) < (ofStore.isEmpty() ? 1 : 3);
+    Focus focus = focus(walks ? ofStore : changes.methods(), trial.split("focus"));
+    RunSpec run = drawRun(focus, trial);
     return walks ? new DrawnWalk(walk(run, focus, ofWalk)) : new DrawnRun(run);
   }
 
@@ -256,10 +258,10 @@ public final class TrialSpace {
   }
 
   /** One trial in four aims at nothing: a change can wake a bug in code that has not changed. */
-  private Focus focus(SeededRandom random) {
-    return changes.methods().isEmpty() || random.nextInt(4) == 0
+  private static Focus focus(List<ChangedMethod> methods, SeededRandom random) {
+    return methods.isEmpty() || random.nextInt(4) == 0
         ? Focus.NONE
-        : Focus.on(random.pick(changes.methods()), random);
+        : Focus.on(random.pick(methods), random);
   }
 
   /**

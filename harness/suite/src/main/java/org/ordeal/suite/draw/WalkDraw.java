@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.ordeal.explore.walk.WalkStep;
 import org.ordeal.explore.walk.WalkStep.WalkAction;
 import org.ordeal.runner.plan.SeededRandom;
@@ -19,7 +20,15 @@ public final class WalkDraw {
   /** A start takes as long as fifty other steps. */
   private static final int MAX_STARTS = 6;
 
+  private static final Pattern OF_STORE =
+      Pattern.compile("org/apache/rocketmq/store/(?!timer/|ha/|dledger/|pop/|transaction/).*");
+
   private WalkDraw() {}
+
+  /** Returns whether a walk may run a method. */
+  static boolean runs(ChangedMethod method) {
+    return OF_STORE.matcher(method.owner()).matches();
+  }
 
   /** Returns whether a setting is one of those that give every walk its small files. */
   public static boolean isOfFiles(String setting) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.gate.Quota.Minimums;
@@ -15,6 +16,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.suite.draw.DrawnTrial;
+import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
 import org.ordeal.suite.policy.PlannedRule.PlannedRow;
@@ -44,6 +46,17 @@ public record SearchRule(Scope scope, int trials, Optional<Long> seed) implement
     return new SearchRule(Scope.of(entry), trials, entry.count("seed"));
   }
 
+  /** Returns so many runs, and up to as many of the walks that the seed draws between them. */
+  private List<DrawnTrial> draw(TrialSpace space, long first) {
+    List<DrawnTrial> runs = new ArrayList<>();
+    List<DrawnTrial> walks = new ArrayList<>();
+    for (int number = 0; runs.size() < trials; number++) {
+      DrawnTrial trial = space.draw(first, number);
+      (trial instanceof DrawnWalk ? walks : runs).add(trial);
+    }
+    return Stream.concat(runs.stream(), walks.stream().limit(trials)).toList();
+  }
+
   @Override
   public PlannedRule plan(PlanContext context) {
     String system = context.system();
@@ -63,8 +76,7 @@ public record SearchRule(Scope scope, int trials, Optional<Long> seed) implement
     long first = seed.orElseGet(() -> Scenario.firstSeed(build.digest(), scope.id()));
     List<PlannedTries> tries = new ArrayList<>();
     Set<String> set = new HashSet<>();
-    for (int number = 0; number < trials; number++) {
-      DrawnTrial trial = space.draw(first, number);
+    for (DrawnTrial trial : draw(space, first)) {
       Scenario scenario = trial.scenario();
       tries.add(new PlannedTries(scenario, 1, Minimums.ONE, scenario::equals, false));
       set.addAll(trial.settingsOfBrokers());

@@ -200,10 +200,10 @@ class TrialSpaceTest {
 
   @Test
   void shouldWalkWhereTheStoreHasChangedWithAllOrSomeKindsOfStep() {
-    List<StoreWalk> walks = walks(space(changed("store/CommitLog", "writeWithoutMmap")), 30);
+    List<StoreWalk> walks = walks(space(changed("store/CommitLog", "writeWithoutMmap")), 16);
 
     assertThat(walks)
-        .hasSizeBetween(6, 20)
+        .hasSizeBetween(9, 15)
         .anyMatch(walk -> walk.properties().containsKey("writeWithoutMmap"))
         .anyMatch(walk -> walk.steps().stream().noneMatch(one -> one.action() == WalkAction.KILL))
         .allMatch(walk -> "4096".equals(walk.properties().get("mappedFileSizeCommitLog")));
@@ -217,7 +217,7 @@ class TrialSpaceTest {
   void shouldWalkSeldomForOtherCodeAndNeverWithoutASingleBroker() {
     var replicated = new SpaceLimits(List.of(Topology.DLEDGER), Map.of());
 
-    assertThat(walks(space(changed("broker/schedule/Service")), 20)).hasSizeLessThan(4);
+    assertThat(walks(space(changed("broker/schedule/Service")), 16)).hasSizeBetween(1, 8);
     assertThat(walks(new TrialSpace(APACHE, SETTINGS, CodeChanges.NONE, replicated), 6)).isEmpty();
   }
 
