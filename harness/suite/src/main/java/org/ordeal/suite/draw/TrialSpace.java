@@ -298,14 +298,15 @@ public final class TrialSpace {
       properties.putAll(bare.cluster().topology().hardened());
     }
     properties.putAll(limits.properties);
-    RunSpec calm = withProperties(bare, properties);
-    var _ = Testbed.plan(calm);
-    FaultDraw faults = new FaultDraw(calm, focus, random.split("faults"));
+    RunSpec faultless = withProperties(bare, properties);
+    var _ = Testbed.plan(faultless);
+    FaultDraw faults = new FaultDraw(faultless, focus, random.split("faults"));
     FaultScript script = faults.script();
     if (insists && faults.missedAim()) {
       throw new ImpossibleException("The cluster cannot take the faults of the focus.");
     }
-    RunSpec run = calm.withFaults(FaultSpec.of(script, calm.faults().recovery(), Pace.EAGER));
+    RunSpec run =
+        faultless.withFaults(FaultSpec.of(script, faultless.faults().recovery(), Pace.EAGER));
     tinyFiles(Testbed.plan(run), random.split("files")).forEach(properties::putIfAbsent);
     RunSpec whole = withProperties(run, properties);
     var _ = Testbed.plan(whole);

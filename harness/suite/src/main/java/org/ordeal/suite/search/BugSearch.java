@@ -306,7 +306,7 @@ public final class BugSearch implements AutoCloseable {
     return symptoms;
   }
 
-  /** A baseline that fails a later step of a walk must not excuse this one. */
+  /** Cuts a walk at its failure, which a later failure of the baseline must not hide. */
   private Scenario upToFailure(DrawnTrial drawn, TryResult result) {
     return drawn instanceof DrawnWalk(StoreWalk walk)
             && WalkResult.read(directory().resolve(result.id().directory())).outcome()
