@@ -228,7 +228,7 @@ public final class BugSearch implements AutoCloseable {
       List<Symptom> shown = reported(result).stream().map(Occurrence::symptom).toList();
       Map<Symptom, Attribution> answers =
           comparison.compare(number, upToFailure(drawn, result), result, shown, budget);
-      if (answers.containsValue(Attribution.NEEDS_TRIALS)) {
+      if (answers.containsValue(Attribution.NEEDS_TRIALS) && !budget.hasTime()) {
         return false;
       }
       symptoms = symptoms(number, drawn, result, answers::get);

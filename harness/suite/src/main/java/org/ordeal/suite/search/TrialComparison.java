@@ -15,12 +15,15 @@ import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.Scenario;
+import org.ordeal.suite.trial.SearchScenario;
 
 /**
  * Compares the symptoms of a search's trials with the baseline, by the gate's comparison. It
  * remembers what the baseline has shown during one call of the search. Thread-safe.
  */
 final class TrialComparison {
+
+  private static final int MIN_BREAKDOWNS = 3;
 
   private final BuildName build;
   private final BuildName baseline;
@@ -37,8 +40,8 @@ final class TrialComparison {
 
   /**
    * Repeats a trial with other seeds on both builds, until each symptom has its answer or the time
-   * is up. After a regression it makes no further try, and leaves out the symptoms that would need
-   * one.
+   * is up, or the baseline keeps breaking down. After a regression it makes no further try, and
+   * leaves out the symptoms that would need one.
    *
    * @param number of the trial; it shares the budget of false alarms with all trials before it
    */
@@ -66,7 +69,7 @@ final class TrialComparison {
         answers.keySet().removeAll(open.keySet());
         break;
       }
-      if (open.isEmpty() || !budget.hasTime()) {
+      if (open.isEmpty() || !budget.hasTime() || tries.isHopeless()) {
         break;
       }
       Map.Entry<Symptom, BuildComparison> next = open.entrySet().iterator().next();
@@ -87,12 +90,27 @@ final class TrialComparison {
     }
 
     Attribution attribute(BuildComparison comparison, Symptom symptom) {
-      return comparison.attribute(Samples.of(own, symptom), Samples.of(earlier, symptom));
+      return comparison.attribute(Samples.of(own, symptom), ofBaseline(symptom));
+    }
+
+    /** A baseline that breaks down where the build does not cannot show that it lacks a symptom. */
+    private Samples ofBaseline(Symptom symptom) {
+      return Samples.of(
+          earlier.stream().filter(one -> one.amount(symptom) > 0 || !hides(one)).toList(), symptom);
+    }
+
+    private boolean hides(TryResult ofBaseline) {
+      return SearchScenario.brokeDown(ofBaseline) && !SearchScenario.brokeDown(own.getFirst());
+    }
+
+    boolean isHopeless() {
+      long hiding = earlier.stream().filter(this::hides).count();
+      return hiding >= MIN_BREAKDOWNS && 2 * hiding > earlier.size();
     }
 
     /** Makes the try that the comparison wants next. */
     void add(BuildComparison comparison, Symptom symptom) throws InterruptedException {
-      if (comparison.nextTurn(Samples.of(own, symptom), Samples.of(earlier, symptom))
+      if (comparison.nextTurn(Samples.of(own, symptom), ofBaseline(symptom))
           == BuildRole.CANDIDATE) {
         own.add(sample(build, own.size()));
         return;

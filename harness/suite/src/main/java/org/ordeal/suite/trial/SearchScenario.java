@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.LossPlace;
@@ -36,8 +37,19 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
  * whether that is news.
  */
 public record SearchScenario(RunScenario run) implements Scenario {
+  private static final String BROKE_OFF = InconclusiveReason.Kind.HARNESS.label();
+
   public static SearchScenario of(RunSpec spec) {
     return new SearchScenario(RunScenario.given(spec));
+  }
+
+  /**
+   * Returns whether a cluster did not get to the end of a trial, so that it may hide any symptom.
+   */
+  public static boolean brokeDown(TryResult result) {
+    return result.occurrences().stream()
+        .map(one -> one.symptom().anomaly())
+        .anyMatch(Set.of(RunSymptoms.UNRECOVERED, BROKE_OFF, WalkScenario.IMPOSSIBLE)::contains);
   }
 
   @Override
@@ -107,8 +119,8 @@ public record SearchScenario(RunScenario run) implements Scenario {
     Results results = runs.of(Path.of(id.directory())).results();
     List<Occurrence> occurrences = new ArrayList<>(plain.occurrences());
     if (plain.state() == TryState.ABORTED) {
-      String anomaly = InconclusiveReason.Kind.HARNESS.label();
-      Symptom brokeOff = new Symptom(RunScenario.ANY_FAULT, anomaly, "", LossPlace.NONE, Harm.GAP);
+      Symptom brokeOff =
+          new Symptom(RunScenario.ANY_FAULT, BROKE_OFF, "", LossPlace.NONE, Harm.GAP);
       occurrences.add(new Occurrence(brokeOff, 1, plain.problem()));
     }
     List<FaultTrials> trials = new ArrayList<>();

@@ -43,7 +43,7 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
  */
 public record WalkScenario(StoreWalk walk) implements Scenario {
   private static final String FAILED = "failed-walk";
-  private static final String IMPOSSIBLE = "impossible-walk";
+  static final String IMPOSSIBLE = "impossible-walk";
 
   @Override
   public String id() {

@@ -101,6 +101,7 @@ class BugSearchTest {
 
   @TempDir private Path store;
 
+  private boolean baselineBreaksDown;
   private int numberOfWalk = -1;
   private int failingStepOfBaseline = WALK.steps().size();
 
@@ -199,6 +200,17 @@ class BugSearchTest {
         IntStream.rangeClosed(1, depth.applyAsInt(run))
             .mapToObj(line -> new CodePlace("org/apache/rocketmq/store/Log", "append", line, 0))
             .toList());
+    if (baselineBreaksDown && system.equals(OLD.system())) {
+      var down =
+          new Symptom(RunScenario.ANY_FAULT, "unrecovered", "", LossPlace.NONE, Harm.VIOLATION);
+      return new TryResult(
+          id.in(directory),
+          TryState.COMPLETE,
+          "",
+          "",
+          List.of(FaultTrials.of(RunScenario.ANY_FAULT, 100, Optional.empty())),
+          List.of(new Occurrence(down, 1, "n0 stays down.")));
+    }
     return new TryResult(
         id.in(directory),
         TryState.COMPLETE,
@@ -299,6 +311,18 @@ class BugSearchTest {
     assertThat(search(1, false).rows())
         .singleElement()
         .returns(Attribution.INHERITED, row -> row.key().attribution());
+  }
+
+  @Test
+  void shouldNeitherBlameNorPassASymptomThatABrokenBaselineCannotShow() throws Exception {
+    baseline = OLD;
+    baselineBreaksDown = true;
+
+    SearchProgress state = search(3, false);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(state.effort().trials()).isEqualTo(3);
+    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSize(3);
   }
 
   @Test
