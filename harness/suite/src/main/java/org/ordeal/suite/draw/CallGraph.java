@@ -120,7 +120,8 @@ final class CallGraph {
   /** Returns a method with the settings that may decide whether it runs, and how. */
   ChangedMethod describe(MethodName method) {
     Set<String> read = reads(method, new HashSet<>());
-    read.addAll(switchesBefore(method.owner));
+    Set<String> before = switchesBefore(method.owner);
+    read.addAll(before);
     Set<String> near = nearReads(callers.get(method));
     Set<MethodName> level = Set.of(method);
     for (int i = 0; i < CALLEE_LEVELS; i++) {
@@ -139,6 +140,7 @@ final class CallGraph {
     return new ChangedMethod(
         method.owner,
         method.name,
+        before,
         read,
         Sets.difference(Sets.union(near, selectors(method)), read),
         routesTo(method));

@@ -7,15 +7,22 @@ import java.util.Set;
  * A method in which a build differs from its baseline. Overloads count as one. Immutable.
  *
  * @param owner the internal name of its class, such as {@code org/apache/rocketmq/store/CommitLog}
- * @param read the settings that it reads, and the switches behind which its class is used
+ * @param guards the switches behind which its class is used
+ * @param read the settings that it reads, and its guards
  * @param near the settings that only its direct callers and its callees read, or that select a
  *     callee
  * @param callers as {@code package/Class.method}: the few methods through which it is reached
  */
 public record ChangedMethod(
-    String owner, String name, Set<String> read, Set<String> near, List<String> callers) {
+    String owner,
+    String name,
+    Set<String> guards,
+    Set<String> read,
+    Set<String> near,
+    List<String> callers) {
 
   public ChangedMethod {
+    guards = Set.copyOf(guards);
     read = Set.copyOf(read);
     near = Set.copyOf(near);
     callers = List.copyOf(callers);

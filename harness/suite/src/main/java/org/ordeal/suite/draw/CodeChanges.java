@@ -62,7 +62,8 @@ public record CodeChanges(List<ChangedMethod> methods) {
 
   /** Returns the changed method that has a place; empty if its method has not changed. */
   public Optional<ChangedMethod> methodOf(CodePlace place) {
-    var wanted = new ChangedMethod(place.type(), place.method(), Set.of(), Set.of(), List.of());
+    var wanted =
+        new ChangedMethod(place.type(), place.method(), Set.of(), Set.of(), Set.of(), List.of());
     int index = Collections.binarySearch(methods, wanted, BY_NAME);
     return index < 0 ? Optional.empty() : Optional.of(methods.get(index));
   }

@@ -103,16 +103,21 @@ final class FaultDraw {
    * @throws ImpossibleException if the cluster takes no fault that was drawn
    */
   FaultScript script() {
+    // Any further fault may heal what those of the subsystem have done, or hide it behind a defect.
+    boolean onlyAimed = focus.aim() == FaultAim.SUBSYSTEM && random.nextBoolean();
     List<List<ScriptStep>> rounds = new ArrayList<>();
-    aimedRounds().forEach(preferred -> rounds.add(round(preferred)));
-    for (int count = random.pick(List.of(1, 1, 1, 2, 2, 4)); rounds.size() < count; ) {
+    for (List<String> preferred : aimedRounds()) {
+      rounds.add(onlyAimed ? extended(List.of(), preferred) : round(preferred));
+    }
+    for (int count = random.pick(List.of(1, 1, 1, 2, 2, 4));
+        !onlyAimed && rounds.size() < count; ) {
       rounds.add(round(List.of()));
     }
     if (focus.aim() == FaultAim.SUBSYSTEM && random.nextInt(3) > 0) {
       rounds.sort(Comparator.comparing(round -> !endsProcess(round)));
     }
-    int inFour = focus.words().contains(RESTART.request().fault()) ? 3 : 1;
-    if (focus.aim() != FaultAim.IN_METHOD && random.nextInt(4) < inFour) {
+    boolean heals = onlyAimed || focus.aim() == FaultAim.IN_METHOD;
+    if (focus.needsRestart() ? random.nextInt(4) > 0 : !heals && random.nextInt(3) == 0) {
       rounds.add(List.of(RESTART));
     }
     return new FaultScript(null, null, List.of(), rounds);

@@ -30,6 +30,11 @@ record Focus(
   static final Focus NONE =
       new Focus(Optional.empty(), List.of(), List.of(), FaultAim.ANYWHERE, List.of());
 
+  /** The word of the subsystems whose code runs only while a broker starts or stops. */
+  private static final String LIFECYCLE = "lifecycle";
+
+  private static final int MAX_FAULTS = 4;
+
   /** The choice of a trial's faults. */
   enum FaultAim {
     /** Errors and pauses of a thread inside the method. */
@@ -69,18 +74,33 @@ record Focus(
         routes.isEmpty() || random.nextInt(3) == 0 ? List.of() : random.pick(routes);
     List<String> faults =
         Stream.concat(
-                random.shuffled(faultsAmong(words)).stream().limit(1 + random.nextInt(3)),
+                half(faultsAmong(words), random).stream().limit(MAX_FAULTS),
                 random.shuffled(faultsAmong(callerWords)).stream().limit(1))
             .distinct()
             .toList();
     int sixth = random.nextInt(6);
-    // No thread can be stopped in a class initializer.
-    if (sixth < 2 && !method.name().equals("<clinit>")) {
+    // A thread is stopped only in a broker that serves, and never in a class initializer.
+    if (sixth < 2 && !words.contains(LIFECYCLE) && !method.name().equals("<clinit>")) {
       return new Focus(Optional.of(method), words, callerWords, FaultAim.IN_METHOD, List.of());
     }
     return sixth < 5 && !faults.isEmpty()
         ? new Focus(Optional.of(method), words, callerWords, FaultAim.SUBSYSTEM, faults)
         : new Focus(Optional.of(method), words, callerWords, FaultAim.ANYWHERE, List.of());
+  }
+
+  /** Returns each of some things with a chance of one half, but at least one, in random order. */
+  static <T> List<T> half(List<T> things, SeededRandom random) {
+    long more = things.stream().skip(1).filter(_ -> random.nextBoolean()).count();
+    return random.shuffled(things).stream().limit(1 + more).toList();
+  }
+
+  /** Returns whether the method runs only while a broker starts or stops. */
+  boolean needsRestart() {
+    return words.contains(LIFECYCLE);
+  }
+
+  Set<String> guards() {
+    return method.map(ChangedMethod::guards).orElse(Set.of());
   }
 
   private static List<String> wordsOf(String method) {
@@ -124,6 +144,7 @@ record Focus(
     return words.stream()
         .filter(word -> Labeled.find(Feature.values(), word).isEmpty())
         .filter(word -> Labeled.find(Topology.values(), word).isEmpty())
+        .filter(word -> !word.equals(LIFECYCLE))
         .distinct()
         .toList();
   }

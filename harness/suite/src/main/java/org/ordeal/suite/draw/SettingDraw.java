@@ -17,7 +17,10 @@ public final class SettingDraw {
   private static final double MAX_OF_FOCUS = 12;
 
   /** Shares of a focus's switches. Some bugs need three of them on, and others need most off. */
-  private static final List<Double> SHARES_OF_FOCUS = List.of(0.3, 0.6, 0.9);
+  private static final List<Double> SHARES_OF_FOCUS = List.of(0.1, 0.5, 0.9);
+
+  /** A method hardly runs without its only guard. Of several guards, each may be the needed one. */
+  private static final double SHARE_OF_ONLY_GUARD = 0.9;
 
   private final List<Setting> settings;
 
@@ -34,11 +37,15 @@ public final class SettingDraw {
     double share = random.split("share of the focus").pick(SHARES_OF_FOCUS);
     double ofRead = share * room(focus.read());
     double ofNear = share * room(focus.near()) * 2 / 3;
+    List<Setting> guards =
+        settings.stream().filter(one -> focus.guards().contains(one.name())).toList();
     Map<String, String> drawn = new TreeMap<>();
     for (Setting setting : settings) {
       SeededRandom own = random.split(setting.name());
       double chance = setting.isSwitch() ? density : density / 4;
-      if (focus.read().contains(setting.name())) {
+      if (guards.equals(List.of(setting)) && !setting.values().contains("false")) {
+        chance = SHARE_OF_ONLY_GUARD;
+      } else if (focus.read().contains(setting.name())) {
         chance = Math.max(chance, setting.isSwitch() ? ofRead : ofRead / 2);
       } else if (focus.near().contains(setting.name())) {
         chance = Math.max(chance, setting.isSwitch() ? ofNear : ofNear / 4);

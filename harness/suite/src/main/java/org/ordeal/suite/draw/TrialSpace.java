@@ -356,7 +356,7 @@ public final class TrialSpace {
 
   /**
    * What a thread has left half done, the next write of any kind may heal. So a trial with faults
-   * inside a method often has one client, and only the feature that makes the method run.
+   * inside a method often has one client, and only the features that make the method run.
    */
   private static LoadSpec load(Focus focus, SeededRandom random) {
     boolean inMethod = focus.aim() == FaultAim.IN_METHOD;
@@ -367,11 +367,9 @@ public final class TrialSpace {
         Stream.of(Feature.values())
             .filter(feature -> feature != Feature.SENDS && feature != Feature.BACKLOG)
             .toList();
-    int count = least ? 1 : random.pick(List.of(1, 2, 2, 3, 6));
-    List<Feature> features = new ArrayList<>(random.shuffled(all).subList(0, count));
-    if (!aimed.isEmpty()) {
-      features.set(0, random.pick(aimed));
-    }
+    List<Feature> features = new ArrayList<>(Focus.half(aimed, random));
+    int others = least ? 0 : random.pick(List.of(0, 0, 1, 2, 5));
+    features.addAll(random.shuffled(all).subList(0, aimed.isEmpty() ? others + 1 : others));
     String labels =
         String.join(",", features.stream().distinct().sorted().map(Feature::label).toList());
     Integer bytes =

@@ -56,7 +56,12 @@ class TrialSpaceTest {
     return new CodeChanges(
         List.of(
             new ChangedMethod(
-                "org/apache/rocketmq/" + owner, "run", Set.of(read), Set.of(), List.of())));
+                "org/apache/rocketmq/" + owner,
+                "run",
+                Set.of(),
+                Set.of(read),
+                Set.of(),
+                List.of())));
   }
 
   private static Stream<String> faults(RunSpec run) {
@@ -95,6 +100,7 @@ class TrialSpaceTest {
             new ChangedMethod(
                 "org/apache/rocketmq/store/CommitLog",
                 "recover",
+                Set.of("guardSwitch"),
                 Set.of("newSwitch", "storeType", "guardSwitch"),
                 Set.of("nearSwitch"),
                 List.of(
@@ -288,7 +294,7 @@ class TrialSpaceTest {
   })
   void shouldTakeTheFeatureOfACallerUnlessTheMethodHasItsOwn(
       String owner, String caller, String feature, int least) {
-    var method = new ChangedMethod(owner, "run", Set.of(), Set.of(), List.of(caller));
+    var method = new ChangedMethod(owner, "run", Set.of(), Set.of(), Set.of(), List.of(caller));
 
     assertThat(draw(space(new CodeChanges(List.of(method))), 24))
         .filteredOn(run -> String.valueOf(run.load().shape().features()).contains(feature))
@@ -342,6 +348,27 @@ class TrialSpaceTest {
     assertThat(setting(trials, name))
         .isPositive()
         .isEqualTo(setting(trials, "popConsumerKVServiceInit"));
+  }
+
+  @Test
+  void shouldNearlyAlwaysSetTheOnlySwitchBehindWhichAClassIsUsed() {
+    Set<String> guard = Set.of("writeWithoutMmap");
+    var method = new ChangedMethod("broker/Service", "run", guard, guard, Set.of(), List.of());
+
+    assertThat(setting(draw(space(new CodeChanges(List.of(method))), 24), "writeWithoutMmap"))
+        .isGreaterThan(13);
+  }
+
+  @Test
+  void shouldRestartForAChangedRecoveryInsteadOfWaitingForAThreadInIt() {
+    var method = new ChangedMethod("store/Log", "recover", Set.of(), Set.of(), Set.of(), List.of());
+    List<RunSpec> trials = draw(space(new CodeChanges(List.of(method))), 30);
+
+    assertThat(trials)
+        .noneMatch(run -> faults(run).filter(one -> one.contains("@in=")).count() >= 8)
+        .anyMatch(run -> faults(run).anyMatch(one -> one.contains("path=commitlog/")))
+        .filteredOn(run -> faults(run).anyMatch(one -> one.startsWith("restart")))
+        .hasSizeGreaterThan(15);
   }
 
   @Test
