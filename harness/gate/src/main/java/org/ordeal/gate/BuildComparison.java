@@ -42,6 +42,9 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
   /** Simulated tries of the candidate, before a symptom that they all show can be chance. */
   private static final int TRIES_FOR_A_RULE = 4;
 
+  /** A share of tries above this multiple of the baseline's gets more simulated tries. */
+  private static final int FREQUENT_FACTOR = 3;
+
   static final int MAX_CANDIDATE_TRIES = 24;
   static final int MAX_BASELINE_TRIES = 48;
 
@@ -101,7 +104,9 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     return switch (byFrequency(candidate.above(large), baseline.above(large))) {
       case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Attribution.LARGER;
       case NEEDS_TRIALS -> Attribution.NEEDS_TRIALS;
-      case TOO_RARE, INHERITED -> byFrequency;
+      // The baseline never failed so badly, so the row must not say that it fails alike.
+      case TOO_RARE -> byFrequency == Attribution.INHERITED ? Attribution.TOO_RARE : byFrequency;
+      case INHERITED -> byFrequency;
     };
   }
 
@@ -121,7 +126,8 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
     }
     if (baseline.hits() > 0
         && SamplePair.chance(both) > UNREMARKABLE
-        && !mayHaveBecomeTheRule(candidate, baseline)) {
+        && !mayHaveBecomeTheRule(candidate, baseline)
+        && !mayHaveBecomeFrequent(candidate, baseline)) {
       return Attribution.INHERITED;
     }
     int oneIn = isSimulated() ? RARE_ONE_IN : REAL_RARE_ONE_IN;
@@ -141,6 +147,14 @@ public record BuildComparison(int symptoms, Repetition repetition, Samples prece
 
   boolean isClearlyMoreFrequent(List<SamplePair> kinds) {
     return SamplePair.chance(kinds) <= BUDGET / Math.max(1, symptoms);
+  }
+
+  /** One hit in two tries is no surprise for a rare symptom, but is what a frequent one gives. */
+  private boolean mayHaveBecomeFrequent(Samples candidate, Samples baseline) {
+    return isSimulated()
+        && candidate.size() < RARE_ONE_IN
+        && (long) candidate.hits() * baseline.size()
+            > (long) FREQUENT_FACTOR * baseline.hits() * candidate.size();
   }
 
   /** One try of the candidate that lacks the symptom rules this out. */

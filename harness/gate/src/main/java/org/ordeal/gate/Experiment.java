@@ -282,10 +282,7 @@ final class Experiment {
         : TRIES_FOR_A_FIRST_LOSS;
   }
 
-  /**
-   * Returns whether a plain message was lost in a cluster in which the baseline never lost one.
-   * Crash images reach states that runs hardly meet, so neither stands for the other.
-   */
+  /** Returns whether a plain message was lost in a cluster in which the baseline never lost one. */
   boolean isNewKindOfLoss(String kind, Symptom symptom) {
     String cluster = cluster(kind);
     return symptom.harm() == Harm.PLAIN_LOSS
@@ -293,8 +290,7 @@ final class Experiment {
             .filter(one -> one.id().cluster().equals(cluster))
             .flatMap(one -> one.occurrences().stream())
             .map(Occurrence::symptom)
-            .noneMatch(
-                one -> one.harm() == Harm.PLAIN_LOSS && one.ofImages() == symptom.ofImages());
+            .noneMatch(one -> one.harm() == Harm.PLAIN_LOSS && one.standsFor(symptom));
   }
 
   /**

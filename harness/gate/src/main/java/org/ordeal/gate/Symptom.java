@@ -12,12 +12,24 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
 
   public static final String NO_FAULT = "none";
 
+  /** The fault of the symptoms of a run whose faults are no rows, such as a drawn trial. */
+  public static final String ANY_FAULT = "any-fault";
+
   /** The fault of the symptoms of an exploration. */
   public static final String CRASH_IMAGES = "crash-images";
 
   /** Returns whether an exploration has shown it, and not a cluster under load. */
   public boolean ofImages() {
     return fault.equals(CRASH_IMAGES);
+  }
+
+  /**
+   * Returns whether its trial tells what the trial of another symptom can lose. Crash images reach
+   * states that runs hardly meet, and a drawn trial has settings and faults that no rule has.
+   */
+  boolean standsFor(Symptom other) {
+    return ofImages() == other.ofImages()
+        && (!fault.equals(ANY_FAULT) || other.fault.equals(ANY_FAULT));
   }
 
   Symptom under(String other) {

@@ -265,6 +265,32 @@ class BuildComparisonTest {
         .isEqualTo(Attribution.NEEDS_TRIALS);
     assertThat(comparison.attribute(new Samples(List.of(1L, 0L)), rare))
         .isEqualTo(Attribution.INHERITED);
+    assertThat(comparison.attribute(new Samples(List.of(1L, 0L)), hitting(2, 20)))
+        .isEqualTo(Attribution.NEEDS_TRIALS);
+  }
+
+  @Test
+  void shouldNotCallOneHugeLossInherited() {
+    assertThat(
+            new BuildComparison(1, Repetition.EXACT)
+                .attribute(new Samples(List.of(5_000L, 0L, 0L, 0L, 0L, 0L)), hitting(1, 20)))
+        .isEqualTo(Attribution.TOO_RARE);
+  }
+
+  @Test
+  void shouldSometimesFindAnOccasionalLossThatShowsInEverySecondTry() {
+    FakeBuild worse =
+        (kind, random) -> {
+          List<Occurrence> shown = inherited(kind, random);
+          if (kind.equals("kind 3")
+              && shown.stream().noneMatch(one -> one.symptom().anomaly().equals("rate 0.1"))
+              && random.nextDouble() < 4 / 9.0) {
+            shown.add(FakeGate.shown("rate 0.1", Harm.PLAIN_LOSS, noisy(40, random)));
+          }
+          return shown;
+        };
+
+    assertThat(closedShare("one try in ten became five", 20, worse)).isGreaterThanOrEqualTo(0.3);
   }
 
   @ParameterizedTest

@@ -188,6 +188,12 @@ class GateTest {
     assertThat(standing(loss.play(once(Harm.PLAIN_LOSS), SOUND))).isEqualTo(Standing.BROKEN);
     assertThat(loss.baseline).hasSize(10);
 
+    loss.kinds.put("drawn", new TrialKind("drawn", Repetition.EXACT, Map.of()));
+    Symptom drawn = new Symptom(Symptom.ANY_FAULT, "lost", "", LossPlace.NONE, Harm.PLAIN_LOSS);
+    loss.baseline.add(
+        loss.result("drawn", 0, 1, TryState.COMPLETE, List.of(new Occurrence(drawn, 1, ""))));
+    assertThat(standing(loss.decide())).as("beside a drawn trial").isEqualTo(Standing.BROKEN);
+
     loss.kinds.put("other", new TrialKind("other", Repetition.TIMED, Map.of()));
     loss.baseline.add(loss.result("other", 0, 1, TryState.COMPLETE, LOSING.run("", new Random(1))));
     assertThat(standing(loss.decide())).isEqualTo(Standing.RARE);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
@@ -40,7 +41,7 @@ public record RunScenario(
     implements Scenario {
 
   /** The fault of the row of a rule that names none. */
-  public static final String ANY_FAULT = "any-fault";
+  public static final String ANY_FAULT = Symptom.ANY_FAULT;
 
   /** The source of the specification. */
   public enum RunOrigin {
