@@ -32,11 +32,10 @@ runs:
   using: composite
   steps:
     - uses: actions/cache@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
-      if: inputs.shard == ''
       with:
         path: ${{ inputs.store }}/gate-baseline
-        key: ordeal-baseline-${{ inputs.baseline }}-${{ github.job }}-${{ github.run_id }}
-        restore-keys: ordeal-baseline-${{ inputs.baseline }}-
+        key: ordeal-baseline-${{ inputs.baseline }}-${{ inputs.shard }}-${{ github.job }}-${{ github.run_id }}
+        restore-keys: ordeal-baseline-${{ inputs.baseline }}-${{ inputs.shard }}-
     # No setup-java: it would replace the job's JDK and settings.xml. The launcher finds the runner's JDK 25.
     - shell: bash
       env:
