@@ -216,16 +216,25 @@ public class Testbed {
    * @throws EnvironmentException if its files have changed since an earlier run, whose results a
    *     campaign would mix with this run's
    */
-  public SystemUnderTest unchanged(RunSpec spec) {
-    SystemUnderTest system = system(spec);
-    if (!started.add(spec.system())
+  SystemUnderTest unchanged(RunSpec spec) {
+    SystemUnderTest system = unchanged(spec.system(), system(spec));
+    return Footprint.of(spec) != Footprint.CLUSTER ? system : instrumented(system);
+  }
+
+  /** Returns the system of a try that is no run, and throws as {@link #unchanged(RunSpec)} does. */
+  public SystemUnderTest unchanged(String name) {
+    return unchanged(name, systems.computeIfAbsent(name, _ -> Systems.resolve(name, output)));
+  }
+
+  private SystemUnderTest unchanged(String name, SystemUnderTest system) {
+    if (!started.add(name)
         && Digests.identifies(system.digest())
-        && !Systems.resolve(spec.system(), _ -> {}).digest().equals(system.digest())) {
+        && !Systems.resolve(name, _ -> {}).digest().equals(system.digest())) {
       throw new EnvironmentException(
           "%s was built anew between two runs. Start the command again to test the new build."
               .formatted(system.name()));
     }
-    return Footprint.of(spec) != Footprint.CLUSTER ? system : instrumented(system);
+    return system;
   }
 
   /** Returns the notes that the results of a plan will have. */

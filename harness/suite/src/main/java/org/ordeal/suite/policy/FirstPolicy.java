@@ -161,8 +161,7 @@ public final class FirstPolicy {
             .withNodes(3)
             .withProperties(Map.of("inSyncReplicas", "3", "totalReplicas", "3")))) {
       rule(
-          "name: acks-sync-master, workload: acknowledgements, topology: sync-master, nodes: 3, properties: {inSyncReplicas: 3, totalReplicas: 3}"
-              + (simulates() ? ", runtime: [simulation, process]" : ""));
+          "name: acks-sync-master, workload: acknowledgements, topology: sync-master, nodes: 3, properties: {inSyncReplicas: 3, totalReplicas: 3}");
     }
     // A busy log is synced whenever four pages are full. A quiet log needs over 20 s for them.
     Configuration lazy = new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of());

@@ -121,6 +121,7 @@ public record CaseScenario(List<String> cases, @Nullable Map<String, String> pro
 
   @Override
   public Path execute(Testbed testbed, TryOrder order) throws IOException, InterruptedException {
+    var _ = testbed.unchanged(order.system());
     ConformanceSuite suite = ConformanceSuite.ofCases(cases);
     var session =
         new ConformanceSession(

@@ -126,6 +126,7 @@ public record ImageScenario(Configuration configuration, long images) implements
 
   @Override
   public Path execute(Testbed testbed, TryOrder order) throws IOException, InterruptedException {
+    var _ = testbed.unchanged(order.system());
     var request =
         new ExplorationSpec(
             order.system(),

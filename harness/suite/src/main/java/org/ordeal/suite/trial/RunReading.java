@@ -43,7 +43,7 @@ final class RunReading {
           InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE);
 
   /** Gaps behind which the harness may have missed a symptom. */
-  private static final Set<InconclusiveReason.Kind> BLINDING =
+  static final Set<InconclusiveReason.Kind> BLINDING =
       EnumSet.of(
           InconclusiveReason.Kind.HARNESS,
           InconclusiveReason.Kind.STARVED,

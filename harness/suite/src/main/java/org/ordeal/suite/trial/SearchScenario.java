@@ -119,9 +119,13 @@ public record SearchScenario(RunScenario run) implements Scenario {
     Results results = runs.of(Path.of(id.directory())).results();
     List<Occurrence> occurrences = new ArrayList<>(plain.occurrences());
     if (plain.state() == TryState.ABORTED) {
-      Symptom brokeOff =
-          new Symptom(RunScenario.ANY_FAULT, BROKE_OFF, "", LossPlace.NONE, Harm.GAP);
-      occurrences.add(new Occurrence(brokeOff, 1, plain.problem()));
+      occurrences.add(unjudged(BROKE_OFF, plain.problem()));
+    }
+    if (plain.state() == TryState.SPOILED && occurrences.isEmpty()) {
+      results.inconclusive().stream()
+          .filter(gap -> RunReading.BLINDING.contains(gap.kind()))
+          .findFirst()
+          .ifPresent(gap -> occurrences.add(unjudged(gap.kind().label(), gap.message())));
     }
     List<FaultTrials> trials = new ArrayList<>();
     trials.add(
@@ -130,5 +134,10 @@ public record SearchScenario(RunScenario run) implements Scenario {
         .filter(FaultRecord::tookEffect)
         .forEach(fault -> trials.add(FaultTrials.of(fault.fault(), 0, Optional.empty())));
     return new TryResult(id, TryState.COMPLETE, "", plain.history(), trials, occurrences);
+  }
+
+  private static Occurrence unjudged(String anomaly, String reason) {
+    return new Occurrence(
+        new Symptom(RunScenario.ANY_FAULT, anomaly, "", LossPlace.NONE, Harm.GAP), 1, reason);
   }
 }

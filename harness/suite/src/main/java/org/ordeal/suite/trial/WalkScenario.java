@@ -25,12 +25,9 @@ import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
-import org.ordeal.model.run.RunSpec;
-import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.model.store.SpecFile;
 import org.ordeal.suite.Footprint;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.trial.Scenario.TryOrder;
@@ -95,9 +92,7 @@ public record WalkScenario(StoreWalk walk) implements Scenario {
   /** Ctrl-C reaches the walk's JVM too. Such a walk leaves nothing, so it passes for no symptom. */
   @Override
   public Path execute(Testbed testbed, TryOrder order) throws IOException, InterruptedException {
-    RunSpec any = SpecFile.defaults().withSystem(order.system());
-    SystemUnderTest build =
-        testbed.unchanged(any.withCluster(any.cluster().withRuntime(Servers.SIMULATION)));
+    SystemUnderTest build = testbed.unchanged(order.system());
     Path directory = RunDirectory.create(order.invocation().store(), "walk").path();
     try {
       var _ = testbed.interrupting(() -> make(order.system(), build, directory));
