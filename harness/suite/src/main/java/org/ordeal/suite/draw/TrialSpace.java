@@ -53,6 +53,7 @@ public final class TrialSpace {
   /** With this, brokers store their progress before the first fault, which must not lose it. */
   private static final Duration TIME_WITH_WARM_UP = Duration.ofSeconds(30);
 
+  private static final int USUAL_RATE = 20;
   private static final int MAX_ATTEMPTS = 100;
   private static final int ATTEMPTS_FOR_AIM = 6;
   private static final int MAX_VARIATIONS = 20;
@@ -306,11 +307,22 @@ public final class TrialSpace {
       throw new ImpossibleException("The cluster cannot take the faults of the focus.");
     }
     RunSpec run =
-        faultless.withFaults(FaultSpec.of(script, faultless.faults().recovery(), Pace.EAGER));
+        faultless
+            .withFaults(FaultSpec.of(script, faultless.faults().recovery(), Pace.EAGER))
+            .withRate(rate(script, random.split("rate")));
     tinyFiles(Testbed.plan(run), random.split("files")).forEach(properties::putIfAbsent);
     RunSpec whole = withProperties(run, properties);
     var _ = Testbed.plan(whole);
     return whole;
+  }
+
+  /** A trial costs in proportion to its operations, so a longer one gets fewer in a second. */
+  private static int rate(FaultScript script, SeededRandom random) {
+    int rounds = script.rounds().size();
+    if (rounds > 4) {
+      return USUAL_RATE / 2;
+    }
+    return rounds <= 2 && random.nextInt(3) == 0 ? 50 : USUAL_RATE;
   }
 
   /** Returns whether a run has a slave that can act as master. */
@@ -349,7 +361,8 @@ public final class TrialSpace {
     return Servers.of(topology, random.nextBoolean() ? Flush.ASYNC : Flush.SYNC)
         .withRuntime(Servers.SIMULATION)
         .withNodes(nodes)
-        .withGroups(random.nextInt(topology.elects() ? 24 : 8) == 0 ? 2 : 1)
+        .withGroups(
+            random.nextInt(topology.elects() || focus.method().isPresent() ? 24 : 8) == 0 ? 2 : 1)
         .withNameServers(random.nextInt(4) == 0 ? 3 : 1)
         .withProperties(limits.properties);
   }
@@ -367,8 +380,9 @@ public final class TrialSpace {
         Stream.of(Feature.values())
             .filter(feature -> feature != Feature.SENDS && feature != Feature.BACKLOG)
             .toList();
-    List<Feature> features = new ArrayList<>(Focus.half(aimed, random));
-    int others = least ? 0 : random.pick(List.of(0, 0, 1, 2, 5));
+    List<Feature> features =
+        new ArrayList<>(Focus.half(aimed, random).stream().limit(inMethod ? 1 : 3).toList());
+    int others = least ? 0 : random.pick(inMethod ? List.of(0, 1) : List.of(0, 0, 1, 2, 4));
     features.addAll(random.shuffled(all).subList(0, aimed.isEmpty() ? others + 1 : others));
     String labels =
         String.join(",", features.stream().distinct().sorted().map(Feature::label).toList());
@@ -380,7 +394,7 @@ public final class TrialSpace {
     return new LoadSpec(
         application ? ApplicationWorkload.NAME : "durability",
         application && random.nextInt(4) == 0 ? TIME_WITH_WARM_UP : TIME,
-        random.pick(List.of(20, 20, 50)),
+        USUAL_RATE,
         inMethod && random.nextInt(4) > 0 ? Integer.valueOf(1) : null,
         new LoadShape(topics, queues, bytes, application ? labels : null),
         false,
