@@ -103,8 +103,7 @@ final class FaultDraw {
    * @throws ImpossibleException if the cluster takes no fault that was drawn
    */
   FaultScript script() {
-    // Any further fault may heal what those of the subsystem have done, or hide it behind a defect.
-    boolean onlyAimed = focus.aim() == FaultAim.SUBSYSTEM && random.nextBoolean();
+    boolean onlyAimed = focus.aim() == FaultAim.SUBSYSTEM && focus.minimal();
     List<List<ScriptStep>> rounds = new ArrayList<>();
     for (List<String> preferred : aimedRounds()) {
       rounds.add(onlyAimed ? extended(List.of(), preferred) : round(preferred));
@@ -180,7 +179,7 @@ final class FaultDraw {
   private List<List<String>> aimedRounds() {
     // Each error hits one of many places in a method, and a round costs less than a new cluster.
     return focus.aim() == FaultAim.IN_METHOD
-        ? Collections.nCopies(8, IN_METHOD)
+        ? Collections.nCopies(focus.minimal() ? 12 : 6, IN_METHOD)
         : focus.faults().stream().map(List::of).toList();
   }
 

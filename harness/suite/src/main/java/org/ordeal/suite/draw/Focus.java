@@ -20,15 +20,19 @@ import org.ordeal.runner.plan.SeededRandom;
  * @param words those of its subsystems in {@code subsystems.txt}
  * @param callerWords the same for one of its callers
  * @param faults for {@link FaultAim#SUBSYSTEM}: the name of one for each of the first rounds
+ * @param minimal whether the trial has nothing but the method's own switches and features, and one
+ *     kind of fault. Such a trial takes seconds to run, to compare and to shrink, and no further
+ *     part of it can heal a bug, or hide it behind a defect of both builds
  */
 record Focus(
     Optional<ChangedMethod> method,
     List<String> words,
     List<String> callerWords,
     FaultAim aim,
-    List<String> faults) {
+    List<String> faults,
+    boolean minimal) {
   static final Focus NONE =
-      new Focus(Optional.empty(), List.of(), List.of(), FaultAim.ANYWHERE, List.of());
+      new Focus(Optional.empty(), List.of(), List.of(), FaultAim.ANYWHERE, List.of(), false);
 
   /** The word of the subsystems whose code runs only while a broker starts or stops. */
   private static final String LIFECYCLE = "lifecycle";
@@ -72,24 +76,28 @@ record Focus(
     List<String> words = wordsOf(method.owner() + "." + method.name());
     List<String> callerWords =
         routes.isEmpty() || random.nextInt(3) == 0 ? List.of() : random.pick(routes);
+    boolean minimal = random.nextInt(4) > 0;
     List<String> faults =
         Stream.concat(
                 half(faultsAmong(words), random).stream().limit(MAX_FAULTS),
                 random.shuffled(faultsAmong(callerWords)).stream().limit(1))
             .distinct()
             .toList();
-    int sixth = random.nextInt(6);
+    int tenth = random.nextInt(10);
+    Optional<ChangedMethod> aimed = Optional.of(method);
     // A thread is stopped only in a broker that serves, and never in a class initializer.
-    if (sixth < 2 && !words.contains(LIFECYCLE) && !method.name().equals("<clinit>")) {
-      return new Focus(Optional.of(method), words, callerWords, FaultAim.IN_METHOD, List.of());
+    if (tenth < 3 && !words.contains(LIFECYCLE) && !method.name().equals("<clinit>")) {
+      return new Focus(aimed, words, callerWords, FaultAim.IN_METHOD, List.of(), minimal);
     }
-    return sixth < 5 && !faults.isEmpty()
-        ? new Focus(Optional.of(method), words, callerWords, FaultAim.SUBSYSTEM, faults)
-        : new Focus(Optional.of(method), words, callerWords, FaultAim.ANYWHERE, List.of());
+    if (tenth < 9 && !faults.isEmpty()) {
+      List<String> taken = minimal ? List.of(random.pick(faults)) : faults;
+      return new Focus(aimed, words, callerWords, FaultAim.SUBSYSTEM, taken, minimal);
+    }
+    return new Focus(aimed, words, callerWords, FaultAim.ANYWHERE, List.of(), false);
   }
 
   /** Returns each of some things with a chance of one half, but at least one, in random order. */
-  static <T> List<T> half(List<T> things, SeededRandom random) {
+  private static <T> List<T> half(List<T> things, SeededRandom random) {
     long more = things.stream().skip(1).filter(_ -> random.nextBoolean()).count();
     return random.shuffled(things).stream().limit(1 + more).toList();
   }

@@ -258,9 +258,12 @@ public final class TrialSpace {
     return properties;
   }
 
-  /** One trial in four aims at nothing: a change can wake a bug in code that has not changed. */
+  /**
+   * One trial in six aims at nothing, and these take a third of the time: a change can wake a bug
+   * in code that has not changed.
+   */
   private static Focus focus(List<ChangedMethod> methods, SeededRandom random) {
-    return methods.isEmpty() || random.nextInt(4) == 0
+    return methods.isEmpty() || random.nextInt(6) == 0
         ? Focus.NONE
         : Focus.on(random.pick(methods), random);
   }
@@ -282,10 +285,11 @@ public final class TrialSpace {
       bare = bare.withCluster(bare.cluster().withLogStart(shape.pick(LOG_STARTS)));
     }
     SeededRandom ofSettings = random.split("settings");
-    double density = ofSettings.pick(List.of(0.0, 0.02, 0.05, 0.15));
+    double density = focus.minimal() ? 0 : ofSettings.pick(List.of(0.0, 0.02, 0.05, 0.15));
     Map<String, String> properties =
         settingDraw.draw(Testbed.plan(bare), focus, density, ofSettings);
-    boolean wanted = properties.remove(ACTING_MASTER) != null || shape.nextInt(3) == 0;
+    boolean wanted =
+        properties.remove(ACTING_MASTER) != null || shape.nextInt(focus.minimal() ? 8 : 3) == 0;
     properties.keySet().removeAll(companions(ACTING_MASTER).keySet());
     if (wanted && mayAct(bare)) {
       properties.put(ACTING_MASTER, "true");
@@ -373,16 +377,17 @@ public final class TrialSpace {
    */
   private static LoadSpec load(Focus focus, SeededRandom random) {
     boolean inMethod = focus.aim() == FaultAim.IN_METHOD;
-    boolean least = inMethod && random.nextBoolean();
-    List<Feature> aimed = least ? focus.ownFeatures() : focus.features();
-    boolean application = !aimed.isEmpty() || (!least && random.nextBoolean());
+    boolean minimal = focus.minimal();
+    boolean least = inMethod && minimal;
+    List<Feature> aimed = least && random.nextInt(3) > 0 ? focus.ownFeatures() : focus.features();
+    boolean application = !aimed.isEmpty() || (!minimal && random.nextBoolean());
     List<Feature> all =
         Stream.of(Feature.values())
             .filter(feature -> feature != Feature.SENDS && feature != Feature.BACKLOG)
             .toList();
     List<Feature> features =
-        new ArrayList<>(Focus.half(aimed, random).stream().limit(inMethod ? 1 : 3).toList());
-    int others = least ? 0 : random.pick(inMethod ? List.of(0, 1) : List.of(0, 0, 1, 2, 4));
+        new ArrayList<>(random.shuffled(aimed).stream().limit(inMethod ? 1 : 2).toList());
+    int others = minimal ? 0 : random.pick(inMethod ? List.of(0, 1) : List.of(0, 0, 1, 2, 4));
     features.addAll(random.shuffled(all).subList(0, aimed.isEmpty() ? others + 1 : others));
     String labels =
         String.join(",", features.stream().distinct().sorted().map(Feature::label).toList());
@@ -393,9 +398,9 @@ public final class TrialSpace {
     Integer topics = application || random.nextInt(3) == 0 ? null : 1;
     return new LoadSpec(
         application ? ApplicationWorkload.NAME : "durability",
-        application && random.nextInt(4) == 0 ? TIME_WITH_WARM_UP : TIME,
+        application && !minimal && random.nextInt(4) == 0 ? TIME_WITH_WARM_UP : TIME,
         USUAL_RATE,
-        inMethod && random.nextInt(4) > 0 ? Integer.valueOf(1) : null,
+        least ? Integer.valueOf(1) : null,
         new LoadShape(topics, queues, bytes, application ? labels : null),
         false,
         null,

@@ -231,14 +231,16 @@ class TrialSpaceTest {
   void shouldNotHealWhatAnErrorInAMethodHasLeft() {
     List<RunSpec> inMethod =
         draw(space(changed("store/Log")), 40).stream()
-            .filter(run -> faults(run).filter(one -> one.endsWith("@in=Log.run")).count() >= 8)
+            .filter(run -> faults(run).filter(one -> one.endsWith("@in=Log.run")).count() >= 6)
             .toList();
 
     assertThat(inMethod)
         .hasSizeGreaterThan(5)
         .noneMatch(run -> faults(run).anyMatch(fault -> fault.startsWith("restart")))
-        .filteredOn(run -> Objects.equals(run.load().clients(), 1))
-        .hasSizeGreaterThan(inMethod.size() / 2);
+        .filteredOn(run -> faults(run).filter(one -> one.contains("@in=")).count() >= 12)
+        .isNotEmpty()
+        .allMatch(run -> Objects.equals(run.load().clients(), 1))
+        .allMatch(run -> run.load().workload().equals("durability"));
   }
 
   @Test
@@ -365,7 +367,7 @@ class TrialSpaceTest {
     List<RunSpec> trials = draw(space(new CodeChanges(List.of(method))), 30);
 
     assertThat(trials)
-        .noneMatch(run -> faults(run).filter(one -> one.contains("@in=")).count() >= 8)
+        .noneMatch(run -> faults(run).filter(one -> one.contains("@in=")).count() >= 6)
         .anyMatch(run -> faults(run).anyMatch(one -> one.contains("path=commitlog/")))
         .filteredOn(run -> faults(run).anyMatch(one -> one.startsWith("restart")))
         .hasSizeGreaterThan(15);
