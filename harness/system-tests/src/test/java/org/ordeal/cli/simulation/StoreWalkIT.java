@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cluster.Systems;
@@ -24,6 +25,7 @@ import org.ordeal.explore.walk.WalkOutcome;
 import org.ordeal.explore.walk.WalkOutcome.WalkPassed;
 import org.ordeal.explore.walk.WalkStep;
 import org.ordeal.explore.walk.WalkStep.WalkAction;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.store.FileTree;
 
 /** Walks on the store of Apache RocketMQ. */
@@ -68,7 +70,22 @@ class StoreWalkIT {
         .containsExactlyInAnyOrder("walk.json", "walk.log", "seal.json");
   }
 
-  /** {@code ConsumeQueue.truncateDirtyLogicFiles} erases no entry, and reads from the start. */
+  /** The finding {@code concurrent-truncation}. */
+  @ParameterizedTest
+  @CsvSource({"true, FAIL", "false, PASS"})
+  void shouldSeeThatConcurrentQueuesStandStillAfterATruncation(String concurrent, Verdict verdict)
+      throws Exception {
+    WalkOutcome outcome =
+        walk(
+            Map.of("enableBuildConsumeQueueConcurrently", concurrent),
+            WalkStep.send(3, 0, 100),
+            WalkStep.of(WalkAction.TRUNCATE, 1),
+            WalkStep.send(1, 0, 100));
+
+    assertThat(outcome.verdict()).as(outcome.describe()).isEqualTo(verdict);
+  }
+
+  /** The finding {@code revived-entries}. */
   @Test
   void shouldSeeThatASecondTruncationRevivesAnEntryAndRepeatIt() throws Exception {
     WalkOutcome outcome =

@@ -3110,6 +3110,67 @@
       needs: storeType=defaultRocksDB 的 Slave 截断其日志。从源码看，还需它在复制到该队列的下一条消息之前当选，才会造成持久危害。
       repair: 在 `correctMaxCqOffset` 中改为查找截断点之前一个字节的位置。这样修改后，队列止于 49，30 个序列全部通过。
 
+- id: revived-entries
+  title: A second truncation brings dropped queue entries back
+  assessment:
+    harm: WRONG
+    likelihood: RARE
+    needs: A broker truncates its log twice, at two changes of the master. A queue loses entries in the first truncation, and gets fewer new messages than that before the second.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures: {}
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: The queue ends too late, and its last entries point at the log positions that other messages have now.
+    cause: "`ConsumeQueue.truncateDirtyLogicFiles` only moves the write position of the last file, and erases no entry. Its next call reads that file from the beginning, and keeps every entry that points before the new cut (lines 436 to 479 in 5.5.1). The entries that the first call dropped do so, once the log has grown."
+    seen: Seen only in walks on Apache's store classes, neither in the simulation nor in a real cluster. In `StoreWalkIT`, a queue with one message serves two after the second truncation.
+    diagram: |
+      Slave->>Queue: truncate, keep 1 of 2 entries
+      Slave->>Log: append to other queues
+      Slave->>Queue: truncate at a later position
+      Queue-xSlave: has 2 entries again
+    chinese:
+      title: 第二次截断使已丢弃的队列条目重新出现
+      effect: 队列的末尾过于靠后，最后的条目指向如今属于其他消息的日志位置。
+      cause: "`ConsumeQueue.truncateDirtyLogicFiles` 只移动最后一个文件的写入位置，不擦除任何条目。下一次调用从头读取该文件，并保留所有指向新截断点之前的条目（5.5.1 第 436 至 479 行）。日志增长之后，第一次调用丢弃的条目便满足这一条件。"
+      seen: 仅在针对 Apache 存储类的随机步骤测试中出现，模拟和真实集群中均未出现。在 `StoreWalkIT` 中，只有一条消息的队列在第二次截断后返回两条。
+      remedy: 尚无已知对策。
+      needs: Broker 在两次 Master 变更中两次截断日志。某个队列在第一次截断中失去条目，且在第二次截断之前收到的新消息少于失去的条目。
+
+- id: concurrent-truncation
+  title: With concurrent queue building, messages after a truncation reach no queue
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: A broker with enableBuildConsumeQueueConcurrently=true truncates its log, as at a change of the master.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller], "on": enableBuildConsumeQueueConcurrently}
+  signatures: {}
+  remedy:
+    text: Keep the default, enableBuildConsumeQueueConcurrently=false.
+    properties: {enableBuildConsumeQueueConcurrently: "false"}
+    prevents: true
+    trial: With it, the same walk passed.
+  analysis:
+    effect: The next messages are acknowledged, and their queue does not serve them.
+    cause: "`DefaultMessageStore.truncateDirtyFiles` makes a new `ConcurrentReputMessageService` (line 809 in 5.5.1), whose `batchId` begins at 0 again (line 2976). The store keeps its `DispatchRequestOrderlyQueue`, a ring of 16 batches, with the old read position (line 216). So the dispatcher waits at a later slot than the one that the new batches fill."
+    seen: Seen only in walks on Apache's store classes, neither in the simulation nor in a real cluster. In `StoreWalkIT`, the first message after a truncation is not served.
+    diagram: |
+      Slave->>Log: truncate
+      Slave->>Log: append a message
+      Log->>Ring: batch 0
+      Ring-xQueue: waits for batch 3
+    chinese:
+      title: 并发构建队列时，截断之后的消息进不了队列
+      effect: 随后的消息得到确认，但其队列不返回这些消息。
+      cause: "`DefaultMessageStore.truncateDirtyFiles` 新建一个 `ConcurrentReputMessageService`（5.5.1 第 809 行），其 `batchId` 重新从 0 开始（第 2976 行）。存储却保留原有的 `DispatchRequestOrderlyQueue`（容纳 16 批的环形缓冲区）及其旧的读取位置（第 216 行）。因此分发线程等待的槽位晚于新批次写入的槽位。"
+      seen: 仅在针对 Apache 存储类的随机步骤测试中出现，模拟和真实集群中均未出现。在 `StoreWalkIT` 中，截断后的第一条消息读不到。
+      remedy: 保持默认值 enableBuildConsumeQueueConcurrently=false。这样同一测试通过。
+      needs: enableBuildConsumeQueueConcurrently=true 的 Broker 截断其日志，例如在 Master 变更时。
+
 - id: split-handshake
   title: A slave drops its connection if the master's handshake arrives in two parts
   assessment:
