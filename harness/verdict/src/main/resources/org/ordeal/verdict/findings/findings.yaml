@@ -3168,7 +3168,8 @@
       effect: 随后的消息得到确认，但其队列不返回这些消息。
       cause: "`DefaultMessageStore.truncateDirtyFiles` 新建一个 `ConcurrentReputMessageService`（5.5.1 第 809 行），其 `batchId` 重新从 0 开始（第 2976 行）。存储却保留原有的 `DispatchRequestOrderlyQueue`（容纳 16 批的环形缓冲区）及其旧的读取位置（第 216 行）。因此分发线程等待的槽位晚于新批次写入的槽位。"
       seen: 仅在针对 Apache 存储类的随机步骤测试中出现，模拟和真实集群中均未出现。在 `StoreWalkIT` 中，截断后的第一条消息读不到。
-      remedy: 保持默认值 enableBuildConsumeQueueConcurrently=false。这样同一测试通过。
+      remedy: 保持默认值 enableBuildConsumeQueueConcurrently=false。
+      trial: 这样设置后，同一测试通过。
       needs: enableBuildConsumeQueueConcurrently=true 的 Broker 截断其日志，例如在 Master 变更时。
 
 - id: split-handshake
