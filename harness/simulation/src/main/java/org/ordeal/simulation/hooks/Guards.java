@@ -36,9 +36,12 @@ public final class Guards {
     return thread != null && isSimulated(thread) && !thread.isVirtual();
   }
 
-  /** Returns whether a trial makes a temporary file in a folder that is not its own. */
+  /**
+   * Returns whether a simulated thread makes a temporary file in a folder that is not the trial's.
+   * Code that runs once counts too: it runs again, with the same random numbers, for another build.
+   */
   public static boolean outlivesTrial(String prefix, String suffix, Object directory) {
-    return inTrial() && Mounts.find(directory.toString()) == null;
+    return inside() && Mounts.find(directory.toString()) == null;
   }
 
   public static boolean isOnDisk(Path path) {
