@@ -42,6 +42,10 @@ import org.ordeal.suite.trial.RunScenario.RunOrigin;
 final class RunSymptoms {
 
   static final String UNRECOVERED = "unrecovered";
+
+  /** The detail of an outage of a cluster that never served. It is not that of a later outage. */
+  static final String AT_START = "at the start";
+
   static final String FAILED_CHECK = "failed-check";
 
   private static final Set<AnomalyKind> MISSING =
@@ -227,9 +231,12 @@ final class RunSymptoms {
             || gap.kind() == InconclusiveReason.Kind.NO_FAIL_OVER;
     String fault = hit.size() == 1 ? hit.getFirst().fault() : unexplained;
     String message = gap.message().lines().findFirst().orElse("");
+    boolean neverServed =
+        run.results().messages().acknowledged() == 0 && run.results().faults().isEmpty();
+    String detail = outage && neverServed ? AT_START : "";
     add(
         new Symptom(
-            fault, gap.kind().label(), "", LossPlace.NONE, outage ? Harm.VIOLATION : Harm.GAP),
+            fault, gap.kind().label(), detail, LossPlace.NONE, outage ? Harm.VIOLATION : Harm.GAP),
         1,
         message);
   }

@@ -47,9 +47,11 @@ public record SearchScenario(RunScenario run) implements Scenario {
    * Returns whether a cluster did not get to the end of a trial, so that it may hide any symptom.
    */
   public static boolean brokeDown(TryResult result) {
+    Set<String> endings = Set.of(RunSymptoms.UNRECOVERED, BROKE_OFF, WalkScenario.IMPOSSIBLE);
     return result.occurrences().stream()
-        .map(one -> one.symptom().anomaly())
-        .anyMatch(Set.of(RunSymptoms.UNRECOVERED, BROKE_OFF, WalkScenario.IMPOSSIBLE)::contains);
+        .map(Occurrence::symptom)
+        .anyMatch(
+            one -> endings.contains(one.anomaly()) || one.detail().equals(RunSymptoms.AT_START));
   }
 
   @Override

@@ -53,7 +53,7 @@ class SearchCommandIT {
     assertThat(run.code()).as(run.output()).isEqualTo(1);
     assertThat(run.output())
         .contains(
-            "not-serving on single",
+            "not-serving (at the start) on single",
             "Trial 0, shrunk",
             "Set defaultTopicQueueNums=0.",
             "Inject no fault.");
