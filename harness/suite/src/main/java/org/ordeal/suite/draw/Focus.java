@@ -1,5 +1,6 @@
 package org.ordeal.suite.draw;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,7 @@ import org.ordeal.history.format.TextFiles;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.SeededRandom;
 
 /**
@@ -31,6 +33,10 @@ record Focus(
     FaultAim aim,
     List<String> faults,
     boolean minimal) {
+  Focus {
+    words = List.copyOf(words);
+  }
+
   static final Focus NONE =
       new Focus(Optional.empty(), List.of(), List.of(), FaultAim.ANYWHERE, List.of(), false);
 
@@ -73,7 +79,14 @@ record Focus(
             .filter(words -> !words.isEmpty())
             .distinct()
             .toList();
-    List<String> words = wordsOf(method.owner() + "." + method.name());
+    List<String> words = new ArrayList<>(wordsOf(method.owner() + "." + method.name()));
+    // No trial draws the switch of a topology, so code that reads it gets the topology instead.
+    if (random.split("topology").nextInt(3) > 0) {
+      method.read().stream()
+          .filter(GivenProperties::decided)
+          .sorted()
+          .forEach(setting -> words.addAll(wordsOf("=" + setting)));
+    }
     List<String> callerWords =
         routes.isEmpty() || random.nextInt(3) == 0 ? List.of() : random.pick(routes);
     boolean minimal = random.nextInt(4) > 0;

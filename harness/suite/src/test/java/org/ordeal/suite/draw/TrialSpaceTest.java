@@ -316,6 +316,13 @@ class TrialSpaceTest {
   }
 
   @Test
+  void shouldAimAtTheTopologyWhoseSwitchAMethodReads() {
+    assertThat(draw(space(changed("broker/Service", "enableControllerMode")), 16))
+        .filteredOn(run -> run.cluster().topology() == Topology.CONTROLLER)
+        .hasSizeGreaterThan(5);
+  }
+
+  @Test
   void shouldGiveASlaveThatActsAsMasterASecondGroup() {
     var limits = new SpaceLimits(List.of(Topology.SYNC_MASTER), Map.of());
 
