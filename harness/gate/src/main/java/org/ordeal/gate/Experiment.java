@@ -230,8 +230,8 @@ final class Experiment {
    * kind.
    */
   private Inquiry examine(String kind, Symptom symptom, Samples twins) {
-    Samples own = Samples.of(candidate.of(kind), symptom);
-    Samples earlier = Samples.of(baseline.of(kind), symptom);
+    Samples own = samples(BuildRole.CANDIDATE, kind, symptom);
+    Samples earlier = samples(BuildRole.BASELINE, kind, symptom);
     String shorter = plan.kind(kind).shorter().get(symptom.fault());
     Samples alone = Samples.of(shorter == null ? List.of() : candidate.of(shorter), symptom);
     Samples earlierAlone = Samples.of(shorter == null ? List.of() : baseline.of(shorter), symptom);
@@ -273,6 +273,12 @@ final class Experiment {
     }
     return new Inquiry(
         attribution, own, earlier, next(comparison.nextTurn(own, earlier), kind, symptom));
+  }
+
+  private Samples samples(BuildRole role, String kind, Symptom symptom) {
+    return role == BuildRole.CANDIDATE
+        ? Samples.of(candidate.of(kind), symptom)
+        : Samples.ofBaseline(baseline.of(kind), candidate.of(kind), symptom);
   }
 
   private long triesForAFirstLoss(String kind) {
@@ -328,7 +334,7 @@ final class Experiment {
 
   private List<TryRequest> next(BuildRole role, String kind, Symptom symptom) {
     BuildTries tries = role == BuildRole.CANDIDATE ? candidate : baseline;
-    int samples = Samples.of(tries.of(kind), symptom).size();
+    int samples = samples(role, kind, symptom).size();
     if (plan.kind(kind).repetition() == Repetition.IMPOSSIBLE
         || (role == BuildRole.BASELINE && plan.baseline() != BaselineSource.RUNNABLE)
         || tries.used(kind) >= 2L * samples + SPARE_TRIES) {

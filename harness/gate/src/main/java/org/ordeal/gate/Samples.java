@@ -26,6 +26,28 @@ public record Samples(List<Long> amounts) {
             .toList());
   }
 
+  /**
+   * Returns the amounts in those tries of a baseline that tell whether it has a candidate's
+   * symptom. A try that breaks down where the candidate does not cannot show that it lacks the
+   * symptom.
+   */
+  public static Samples ofBaseline(
+      List<TryResult> baseline, List<TryResult> candidate, Symptom symptom) {
+    if (!symptom.fault().equals(Symptom.ANY_FAULT)) {
+      return of(baseline, symptom);
+    }
+    List<Symptom> shared =
+        candidate.stream()
+            .filter(one -> one.amount(symptom) > 0)
+            .flatMap(TryResult::breakdowns)
+            .toList();
+    return of(
+        baseline.stream()
+            .filter(one -> one.amount(symptom) > 0 || one.breakdowns().allMatch(shared::contains))
+            .toList(),
+        symptom);
+  }
+
   public int size() {
     return amounts.size();
   }

@@ -1,5 +1,7 @@
 package org.ordeal.gate;
 
+import java.util.Set;
+
 /**
  * The facts by which two failures of one {@link TrialKind} are the same. Times, nodes, queues and
  * amounts are chance, and are no part of it.
@@ -17,6 +19,25 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
 
   /** The fault of the symptoms of an exploration. */
   public static final String CRASH_IMAGES = "crash-images";
+
+  /** The anomaly of a node that did not come back. */
+  public static final String UNRECOVERED = "unrecovered";
+
+  /** The anomaly of a drawn trial that the harness could not finish. */
+  public static final String BROKE_OFF = "harness";
+
+  /** The anomaly of a walk whose store could not be built. */
+  public static final String IMPOSSIBLE_WALK = "impossible-walk";
+
+  /** The detail of an outage of a cluster that has never served. */
+  public static final String AT_START = "at the start";
+
+  /** Returns whether it has ended a drawn trial early, which then may hide any other symptom. */
+  boolean isBreakdown() {
+    return fault.equals(ANY_FAULT)
+        && (Set.of(UNRECOVERED, BROKE_OFF, IMPOSSIBLE_WALK).contains(anomaly)
+            || detail.equals(AT_START));
+  }
 
   /** Returns whether an exploration has shown it, and not a cluster under load. */
   public boolean ofImages() {

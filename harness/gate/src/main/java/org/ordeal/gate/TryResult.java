@@ -91,6 +91,10 @@ public record TryResult(
         .sum();
   }
 
+  Stream<Symptom> breakdowns() {
+    return occurrences.stream().map(Occurrence::symptom).filter(Symptom::isBreakdown);
+  }
+
   /** Returns whether the try tells if a symptom occurs. */
   boolean isSampleOf(Symptom symptom) {
     return amount(symptom) > 0

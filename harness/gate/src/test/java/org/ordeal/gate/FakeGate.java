@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.Quota.Minimums;
 import org.ordeal.gate.TrialKind.Repetition;
@@ -75,7 +76,9 @@ final class FakeGate {
         state,
         "",
         exact ? "history of " + seed : "",
-        List.of(FaultTrials.of("kill", 100, Optional.empty())),
+        Stream.of("kill", Symptom.ANY_FAULT)
+            .map(fault -> FaultTrials.of(fault, 100, Optional.empty()))
+            .toList(),
         shown);
   }
 

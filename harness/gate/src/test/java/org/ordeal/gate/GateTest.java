@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +86,33 @@ class GateTest {
 
     assertThat(standing(decision)).isEqualTo(Standing.BROKEN);
     assertThat(gate.candidate.size() + gate.baseline.size()).isLessThan(10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lost, unrecovered, UNDECIDED",
+    "lost, harness, UNDECIDED",
+    "unrecovered, harness, UNDECIDED",
+    "lost unrecovered, unrecovered, BROKEN",
+    "lost, duplicate, BROKEN"
+  })
+  void shouldNotBlameADrawnTrialThatOnlyTheBaselineCannotFinish(
+      String own, String earlier, Standing standing) {
+    FakeGate drawn = new FakeGate(1).rule("drawn", Repetition.EXACT, 1);
+
+    GateDecision decision = drawn.play(inDrawnTrial(own), inDrawnTrial(earlier));
+
+    assertThat(decision.rows().getLast().standing()).isEqualTo(standing);
+    assertThat(decision.open()).isFalse();
+    assertThat(drawn.baseline).hasSizeLessThan(10);
+  }
+
+  private static FakeBuild inDrawnTrial(String anomalies) {
+    return (_, _) ->
+        Stream.of(anomalies.split(" "))
+            .map(name -> new Symptom(Symptom.ANY_FAULT, name, "", LossPlace.NONE, Harm.VIOLATION))
+            .map(symptom -> new Occurrence(symptom, 1, ""))
+            .toList();
   }
 
   /** Both builds lose in every try, so only the repetitions of one input can tell them apart. */

@@ -16,7 +16,7 @@ public final class AnomalyNames {
             Stream.of(AnomalyKind.values()).map(AnomalyKind::id),
             Stream.of(InconclusiveReason.Kind.values()).map(InconclusiveReason.Kind::label),
             Stream.of(
-                RunSymptoms.UNRECOVERED,
+                Symptom.UNRECOVERED,
                 RunSymptoms.FAILED_CHECK,
                 CaseScenario.DIFFERENT_ANSWER,
                 NoteKind.NODE_ENDED.label()))

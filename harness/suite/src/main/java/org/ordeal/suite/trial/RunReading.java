@@ -84,7 +84,13 @@ final class RunReading {
     } else if (!gaps.isEmpty() && trials.stream().allMatch(one -> one.count() == 0)) {
       state = TryState.SPOILED;
     }
-    String problem = state == TryState.COMPLETE ? "" : firstLine(damage.orElse(gaps.getFirst()));
+    Optional<InconclusiveReason> cause =
+        damage.or(
+            () ->
+                gaps.stream()
+                    .filter(gap -> InconclusiveReason.byMachine(List.of(gap)))
+                    .findFirst());
+    String problem = state == TryState.COMPLETE ? "" : firstLine(cause.orElse(gaps.getFirst()));
     return new TryResult(id, state, problem, history(state), trials, occurrences);
   }
 

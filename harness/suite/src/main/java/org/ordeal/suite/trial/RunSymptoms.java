@@ -41,11 +41,6 @@ import org.ordeal.suite.trial.RunScenario.RunOrigin;
  */
 final class RunSymptoms {
 
-  static final String UNRECOVERED = "unrecovered";
-
-  /** The detail of an outage of a cluster that never served. It is not that of a later outage. */
-  static final String AT_START = "at the start";
-
   static final String FAILED_CHECK = "failed-check";
 
   private static final Set<AnomalyKind> MISSING =
@@ -121,7 +116,7 @@ final class RunSymptoms {
           failure
               .kind()
               .map(AnomalyKind::id)
-              .orElse(failure.unrecovered().isEmpty() ? FAILED_CHECK : UNRECOVERED);
+              .orElse(failure.unrecovered().isEmpty() ? FAILED_CHECK : Symptom.UNRECOVERED);
       String fault = faultAt(failure.evidence().faultNanos().stream().findFirst().orElse(null));
       boolean loses = failure.kind().filter(LOSES_OR_CHANGES::contains).isPresent();
       Harm harm = harm(failure, loses);
@@ -233,7 +228,7 @@ final class RunSymptoms {
     String message = gap.message().lines().findFirst().orElse("");
     boolean neverServed =
         run.results().messages().acknowledged() == 0 && run.results().faults().isEmpty();
-    String detail = outage && neverServed ? AT_START : "";
+    String detail = outage && neverServed ? Symptom.AT_START : "";
     add(
         new Symptom(
             fault, gap.kind().label(), detail, LossPlace.NONE, outage ? Harm.VIOLATION : Harm.GAP),

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.LossPlace;
@@ -37,21 +36,8 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
  * whether that is news.
  */
 public record SearchScenario(RunScenario run) implements Scenario {
-  private static final String BROKE_OFF = InconclusiveReason.Kind.HARNESS.label();
-
   public static SearchScenario of(RunSpec spec) {
     return new SearchScenario(RunScenario.given(spec));
-  }
-
-  /**
-   * Returns whether a cluster did not get to the end of a trial, so that it may hide any symptom.
-   */
-  public static boolean brokeDown(TryResult result) {
-    Set<String> endings = Set.of(RunSymptoms.UNRECOVERED, BROKE_OFF, WalkScenario.IMPOSSIBLE);
-    return result.occurrences().stream()
-        .map(Occurrence::symptom)
-        .anyMatch(
-            one -> endings.contains(one.anomaly()) || one.detail().equals(RunSymptoms.AT_START));
   }
 
   @Override
@@ -121,7 +107,7 @@ public record SearchScenario(RunScenario run) implements Scenario {
     Results results = runs.of(Path.of(id.directory())).results();
     List<Occurrence> occurrences = new ArrayList<>(plain.occurrences());
     if (plain.state() == TryState.ABORTED) {
-      occurrences.add(unjudged(BROKE_OFF, plain.problem()));
+      occurrences.add(unjudged(Symptom.BROKE_OFF, plain.problem()));
     }
     if (plain.state() == TryState.SPOILED && occurrences.isEmpty()) {
       results.inconclusive().stream()

@@ -40,7 +40,6 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
  */
 public record WalkScenario(StoreWalk walk) implements Scenario {
   private static final String FAILED = "failed-walk";
-  static final String IMPOSSIBLE = "impossible-walk";
 
   @Override
   public String id() {
@@ -121,7 +120,8 @@ public record WalkScenario(StoreWalk walk) implements Scenario {
       case WalkPassed passed -> result(id, passed.acknowledged(), List.of());
       case WalkFailed failed ->
           result(id, failed.acknowledged(), List.of(shown(FAILED, Harm.VIOLATION, outcome)));
-      case WalkImpossible _ -> result(id, 0, List.of(shown(IMPOSSIBLE, Harm.GAP, outcome)));
+      case WalkImpossible _ ->
+          result(id, 0, List.of(shown(Symptom.IMPOSSIBLE_WALK, Harm.GAP, outcome)));
     };
   }
 
