@@ -3,6 +3,7 @@ package org.ordeal.suite.search;
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Sets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ import org.ordeal.suite.search.SearchProgress.SearchEffort;
 import org.ordeal.suite.search.SearchStore.TryMaker;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
 import org.ordeal.suite.search.SymptomRow.SymptomWitness;
+import org.ordeal.suite.search.TrialComparison.TrialTries;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.JudgedRun;
 import org.ordeal.suite.trial.JudgedRuns;
@@ -68,6 +70,11 @@ public final class BugSearch implements AutoCloseable {
     void trialEnded(SearchProgress state, List<SymptomRow> news);
   }
 
+  /** A trial after its first try, with the time that all its tries have taken. */
+  private record MadeTrial(int number, DrawnTrial drawn, TryResult result, Stopwatch watch) {}
+
+  private record ComparedTrial(MadeTrial made, TrialTries tries) {}
+
   private final SearchRequest request;
   private final SearchSubject subject;
   private final TrialSource trials;
@@ -82,6 +89,7 @@ public final class BugSearch implements AutoCloseable {
   private final Set<Integer> begun = new HashSet<>();
 
   private final Map<Integer, Map<SymptomKey, SymptomWitness>> uncompared = new TreeMap<>();
+  private final WaitingTrials<ComparedTrial> waiting = new WaitingTrials<>();
 
   /** Counts those that have ended, so that only one runs at a time. */
   private int shrinkJobs;
@@ -169,7 +177,8 @@ public final class BugSearch implements AutoCloseable {
    * @throws InterruptedException if the user asked to stop; {@link #state} has the results so far
    */
   public void run(SearchBudget budget, SearchListener listener) throws InterruptedException {
-    var _ = new Campaign<Boolean>(testbed).run(_ -> jobs(budget, listener));
+    Instant lastQuarter = budget.lastQuarter();
+    var _ = new Campaign<Boolean>(testbed).run(_ -> jobs(budget, lastQuarter, listener));
     testbed.stopIfAsked();
     synchronized (this) {
       if (state.numbers().begun().isEmpty() && state.effort().acknowledged() > 0) {
@@ -178,7 +187,8 @@ public final class BugSearch implements AutoCloseable {
     }
   }
 
-  private synchronized List<Job<Boolean>> jobs(SearchBudget budget, SearchListener listener) {
+  private synchronized List<Job<Boolean>> jobs(
+      SearchBudget budget, Instant lastQuarter, SearchListener listener) {
     if (!budget.hasTime()) {
       return List.of();
     }
@@ -188,9 +198,15 @@ public final class BugSearch implements AutoCloseable {
         .filter(_ -> budget.shrinks() && mayShrink(budget, 0))
         .findFirst()
         .ifPresent(row -> jobs.add(job("shrink", shrinkJobs, () -> shrink(row.key(), budget))));
+    Function<Integer, Job<Boolean>> comparing =
+        turn -> job("comparison", turn, () -> compareLater(turn, budget, listener));
+    // A comparison that the deadline cuts off leaves the whole search undecided.
+    (Instant.now().isAfter(lastQuarter) ? waiting.all() : waiting.due())
+        .stream().map(comparing).forEach(jobs::add);
     openTrials(budget)
         .limit(testbed.capacity().atOnce(Footprint.PROCESSOR) * 2L)
         .forEach(number -> jobs.add(job("trial", number, () -> trial(number, budget, listener))));
+    waiting.all().stream().map(comparing).forEach(jobs::add);
     return jobs;
   }
 
@@ -215,25 +231,75 @@ public final class BugSearch implements AutoCloseable {
       throws InterruptedException {
     Stopwatch watch = Stopwatch.createStarted();
     DrawnTrial drawn = begin(number);
-    Scenario scenario = drawn.scenario();
-    TryResult result = store.make(request.build(), scenario, 0);
-    Map<SymptomKey, SymptomWitness> symptoms = symptoms(number, drawn, result, _ -> null);
+    TryResult result = store.make(request.build(), drawn.scenario(), 0);
+    var made = new MadeTrial(number, drawn, result, watch.stop());
+    earnForWaitingTrials();
+    List<Symptom> shown = reported(result).stream().map(Occurrence::symptom).toList();
+    if (comparison == null || shown.isEmpty()) {
+      finish(made, symptoms(number, drawn, result, _ -> null), listener);
+      return true;
+    }
+    TrialTries tries = comparison.begin(number, upToFailure(drawn, result), result, shown);
+    return compare(new ComparedTrial(made, tries), budget, listener);
+  }
+
+  private synchronized void earnForWaitingTrials() {
+    waiting.earn();
+  }
+
+  private boolean compareLater(int turn, SearchBudget budget, SearchListener listener)
+      throws InterruptedException {
+    ComparedTrial trial;
+    synchronized (this) {
+      trial = waiting.take(turn);
+    }
+    advance(trial);
+    return compare(trial, budget, listener);
+  }
+
+  /** Makes tries for as long as a regression is likely. Then the trial is done, or waits. */
+  private boolean compare(ComparedTrial trial, SearchBudget budget, SearchListener listener)
+      throws InterruptedException {
+    while (trial.tries.isUrgent() && budget.hasTime()) {
+      advance(trial);
+      earnForWaitingTrials();
+    }
+    if (trial.tries.isFinished()) {
+      finish(trial.made, answered(trial), listener);
+      return true;
+    }
+    synchronized (this) {
+      uncompared.put(trial.made.number, answered(trial));
+      waiting.add(trial);
+    }
+    return false;
+  }
+
+  private void advance(ComparedTrial trial) throws InterruptedException {
+    synchronized (this) {
+      uncompared.put(trial.made.number, answered(trial)); // for an interrupt
+    }
+    trial.made.watch.start();
+    trial.tries.advance();
+    trial.made.watch.stop();
+  }
+
+  private Map<SymptomKey, SymptomWitness> answered(ComparedTrial trial) {
+    MadeTrial made = trial.made;
+    Map<SymptomKey, SymptomWitness> symptoms =
+        symptoms(made.number, made.drawn, made.result, trial.tries.answers()::get);
+    symptoms.keySet().removeIf(key -> key.attribution() == null);
+    return symptoms;
+  }
+
+  private void finish(
+      MadeTrial made, Map<SymptomKey, SymptomWitness> symptoms, SearchListener listener) {
+    int number = made.number;
+    DrawnTrial drawn = made.drawn;
+    TryResult result = made.result;
     Set<CodePlace> passed =
         ExecutedCode.of(directory().resolve(result.id().directory())).orElse(Set.of());
     Set<CodePlace> changed = passed.stream().filter(trials::isChanged).collect(Collectors.toSet());
-    if (comparison != null && !symptoms.isEmpty()) {
-      synchronized (this) {
-        uncompared.put(number, symptoms(number, drawn, result, _ -> Attribution.NEEDS_TRIALS));
-      }
-      List<Symptom> shown = reported(result).stream().map(Occurrence::symptom).toList();
-      Map<Symptom, Attribution> answers =
-          comparison.compare(number, upToFailure(drawn, result), result, shown, budget);
-      if (answers.containsValue(Attribution.NEEDS_TRIALS) && !budget.hasTime()) {
-        return false;
-      }
-      symptoms = symptoms(number, drawn, result, answers::get);
-      symptoms.keySet().removeIf(key -> key.attribution() == null);
-    }
     int walks = drawn instanceof DrawnWalk ? 1 : 0;
     long faults = result.faults().size() - 1L;
     // A search in which only walks have worked has tested no broker.
@@ -254,12 +320,13 @@ public final class BugSearch implements AutoCloseable {
           state
               .done(number, request.shard(), drawn, passed)
               .with(reach)
-              .plus(new SearchEffort(1, walks, faults, acknowledged, watch.elapsed().toMillis(), 0))
+              .plus(
+                  new SearchEffort(
+                      1, walks, faults, acknowledged, made.watch.elapsed().toMillis(), 0))
               .seen(symptoms),
           result.id().directory());
       listener.trialEnded(state, fresh.stream().flatMap(key -> state.row(key).stream()).toList());
     }
-    return true;
   }
 
   /**

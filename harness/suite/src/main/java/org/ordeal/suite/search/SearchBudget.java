@@ -1,5 +1,6 @@
 package org.ordeal.suite.search;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -12,5 +13,10 @@ import java.time.Instant;
 public record SearchBudget(Instant deadline, int trials, boolean shrinks) {
   boolean hasTime() {
     return Instant.now().isBefore(deadline);
+  }
+
+  /** Returns the moment at which a quarter of the time from now on is left. */
+  Instant lastQuarter() {
+    return deadline.minus(Duration.between(Instant.now(), deadline).dividedBy(4));
   }
 }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.gate.Attribution;
@@ -15,7 +16,6 @@ import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.Scenario;
-import org.ordeal.suite.trial.SearchScenario;
 
 /**
  * Compares the symptoms of a search's trials with the baseline, by the gate's comparison. It
@@ -24,6 +24,9 @@ import org.ordeal.suite.trial.SearchScenario;
 final class TrialComparison {
 
   private static final int MIN_BREAKDOWNS = 3;
+
+  /** Tries of the baseline without a symptom, after which the build shows whether it recurs. */
+  private static final int TRIES_BEFORE_A_REPETITION = 2;
 
   private final BuildName build;
   private final BuildName baseline;
@@ -39,86 +42,100 @@ final class TrialComparison {
   }
 
   /**
-   * Repeats a trial with other seeds on both builds, until each symptom has its answer or the time
-   * is up, or the baseline keeps breaking down. After a regression it makes no further try, and
-   * leaves out the symptoms that would need one.
+   * Begins the comparison of a trial, without making a try.
    *
    * @param number of the trial; it shares the budget of false alarms with all trials before it
    */
-  Map<Symptom, Attribution> compare(
-      int number,
-      Scenario scenario,
-      TryResult first,
-      Collection<Symptom> symptoms,
-      SearchBudget budget)
-      throws InterruptedException {
+  TrialTries begin(int number, Scenario scenario, TryResult first, Collection<Symptom> symptoms) {
     var ofTrial = new BuildComparison((number + 1) * symptoms.size(), scenario.repetition());
     var tries = new TrialTries(scenario, first);
-    Map<Symptom, Attribution> answers = new LinkedHashMap<>();
-    Map<Symptom, BuildComparison> open = new LinkedHashMap<>();
+    List<TryResult> known = List.copyOf(precedents.values());
     for (Symptom symptom : symptoms) {
-      open.put(
-          symptom, ofTrial.knowing(symptom, scenario.cluster(), List.copyOf(precedents.values())));
+      tries.open.put(symptom, ofTrial.knowing(symptom, scenario.cluster(), known));
     }
-    while (true) {
-      // Each try serves all symptoms, and a later one may have its answer sooner.
-      open.forEach(
-          (symptom, comparison) -> answers.put(symptom, tries.attribute(comparison, symptom)));
-      open.keySet().removeIf(symptom -> answers.get(symptom) != Attribution.NEEDS_TRIALS);
-      if (answers.values().stream().anyMatch(Attribution::isWorse)) {
-        answers.keySet().removeAll(open.keySet());
-        break;
-      }
-      if (open.isEmpty() || !budget.hasTime() || tries.isHopeless()) {
-        break;
-      }
-      Map.Entry<Symptom, BuildComparison> next = open.entrySet().iterator().next();
-      tries.add(next.getValue(), next.getKey());
-    }
-    return answers;
+    tries.decide();
+    return tries;
   }
 
-  /** The tries of one trial on both builds. */
-  private final class TrialTries {
+  /** The repetitions of one trial with other seeds, on both builds. For one thread at a time. */
+  final class TrialTries {
     private final Scenario scenario;
     private final List<TryResult> own = new ArrayList<>();
     private final List<TryResult> earlier = new ArrayList<>();
+    private final Map<Symptom, Attribution> answers = new LinkedHashMap<>();
 
-    TrialTries(Scenario scenario, TryResult first) {
+    /** The symptoms that get further tries. */
+    private final Map<Symptom, BuildComparison> open = new LinkedHashMap<>();
+
+    private TrialTries(Scenario scenario, TryResult first) {
       this.scenario = scenario;
       own.add(first);
     }
 
-    Attribution attribute(BuildComparison comparison, Symptom symptom) {
-      return comparison.attribute(Samples.of(own, symptom), ofBaseline(symptom));
+    /** Returns the answers so far. After a regression it lacks the symptoms that had none. */
+    Map<Symptom, Attribution> answers() {
+      return Map.copyOf(answers);
     }
 
-    /** A baseline that breaks down where the build does not cannot show that it lacks a symptom. */
-    private Samples ofBaseline(Symptom symptom) {
-      return Samples.of(
-          earlier.stream().filter(one -> one.amount(symptom) > 0 || !hides(one)).toList(), symptom);
+    boolean isFinished() {
+      return open.isEmpty();
     }
 
-    private boolean hides(TryResult ofBaseline) {
-      return SearchScenario.brokeDown(ofBaseline) && !SearchScenario.brokeDown(own.getFirst());
+    /** Returns whether the build shows some symptom in most tries, and the baseline in none. */
+    boolean isUrgent() {
+      return open.keySet().stream().anyMatch(this::isLikelyRegression);
     }
 
-    boolean isHopeless() {
-      long hiding = earlier.stream().filter(this::hides).count();
-      return hiding >= MIN_BREAKDOWNS && 2 * hiding > earlier.size();
-    }
-
-    /** Makes the try that the comparison wants next. */
-    void add(BuildComparison comparison, Symptom symptom) throws InterruptedException {
-      if (comparison.nextTurn(Samples.of(own, symptom), ofBaseline(symptom))
-          == BuildRole.CANDIDATE) {
+    /** Makes one try. It serves all symptoms. */
+    void advance() throws InterruptedException {
+      Symptom symptom =
+          open.keySet().stream()
+              .filter(this::isLikelyRegression)
+              .findFirst()
+              .orElseGet(() -> open.keySet().iterator().next());
+      BuildComparison comparison = Objects.requireNonNull(open.get(symptom));
+      if ((own.size() == 1 && earlier.size() >= TRIES_BEFORE_A_REPETITION)
+          || comparison.nextTurn(ofBuild(symptom), ofBaseline(symptom)) == BuildRole.CANDIDATE) {
         own.add(sample(build, own.size()));
-        return;
+      } else {
+        TryResult made = sample(baseline, earlier.size());
+        earlier.add(made);
+        made.occurrences()
+            .forEach(
+                one -> precedents.putIfAbsent(List.of(scenario.cluster(), one.symptom()), made));
       }
-      TryResult made = sample(baseline, earlier.size());
-      earlier.add(made);
-      made.occurrences()
-          .forEach(one -> precedents.putIfAbsent(List.of(scenario.cluster(), one.symptom()), made));
+      decide();
+    }
+
+    private void decide() {
+      open.forEach(
+          (symptom, comparison) ->
+              answers.put(symptom, comparison.attribute(ofBuild(symptom), ofBaseline(symptom))));
+      open.keySet().removeIf(symptom -> answers.get(symptom) != Attribution.NEEDS_TRIALS);
+      if (answers.values().stream().anyMatch(Attribution::isWorse)) {
+        answers.values().removeIf(answer -> answer == Attribution.NEEDS_TRIALS);
+        open.clear();
+      }
+      open.keySet().removeIf(this::isHopeless);
+    }
+
+    private boolean isLikelyRegression(Symptom symptom) {
+      return ofBaseline(symptom).hits() == 0 && 2 * ofBuild(symptom).hits() > own.size();
+    }
+
+    /** The baseline keeps breaking down, or the symptom has had all the tries that one gets. */
+    private boolean isHopeless(Symptom symptom) {
+      int useless = earlier.size() - ofBaseline(symptom).size();
+      return (useless >= MIN_BREAKDOWNS && 2 * useless > earlier.size())
+          || BuildComparison.isSpent(ofBuild(symptom), ofBaseline(symptom));
+    }
+
+    private Samples ofBuild(Symptom symptom) {
+      return Samples.of(own, symptom);
+    }
+
+    private Samples ofBaseline(Symptom symptom) {
+      return Samples.ofBaseline(earlier, own, symptom);
     }
 
     private TryResult sample(BuildName of, int number) throws InterruptedException {

@@ -102,6 +102,7 @@ class BugSearchTest {
   @TempDir private Path store;
 
   private boolean baselineBreaksDown;
+  private int jobs = 3;
   private int numberOfWalk = -1;
   private int failingStepOfBaseline = WALK.steps().size();
 
@@ -249,7 +250,7 @@ class BugSearchTest {
 
   private BugSearch open() {
     var request = new SearchRequest(FORK, baseline, 1, SpaceLimits.NONE, shard, "harness");
-    Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(3, 8_192);
+    Testbed testbed = new Testbed(_ -> {}, interruption).sideBySide(jobs, 8_192);
     var subject =
         new SearchSubject(request.commonId(), shard, List.of("useABSLock", "neverSet"), false);
     return new BugSearch(request, subject, trials, CHANGED, testbed, store, this::make);
@@ -281,6 +282,40 @@ class BugSearchTest {
         .singleElement()
         .returns(Attribution.REGRESSION, row -> row.key().attribution());
     assertThat(made).hasSizeLessThan(20);
+  }
+
+  /** The first trial fails with every third seed on the build, and every ninth on the baseline. */
+  @Test
+  void shouldNotLetAnIntermittentSymptomHoldUpLaterTrials() throws Exception {
+    baseline = OLD;
+    jobs = 1;
+    loses =
+        (system, run) ->
+            hasBug(run)
+                ? system.equals(FORK.system())
+                : system.equals(FORK.system())
+                    ? triesOfFirstTrial(system) % 3 == 1
+                    : triesOfFirstTrial(system) % 9 == 0;
+    List<Attribution> answers = new ArrayList<>();
+
+    try (BugSearch search = open()) {
+      search.run(
+          new SearchBudget(Instant.MAX, 2, false),
+          (_, news) -> news.forEach(row -> answers.add(row.key().attribution())));
+
+      assertThat(search.state().numbers().begun()).isEmpty();
+    }
+
+    assertThat(answers).containsExactly(Attribution.REGRESSION, Attribution.INHERITED);
+    assertThat(keptRuns()).hasSize(2);
+  }
+
+  private long triesOfFirstTrial(String system) {
+    return made.stream()
+        .filter(
+            run ->
+                run.system().equals(system) && run.cluster().properties().containsKey("useABSLock"))
+        .count();
   }
 
   @Test
