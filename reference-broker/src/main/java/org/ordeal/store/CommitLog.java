@@ -145,9 +145,7 @@ public final class CommitLog implements Closeable {
     if (first > log.firstIndex) {
       log.firstIndexFile.clear();
     }
-    // What recovery read may still be in the page cache only: nothing is stable before it was
-    // forced once.
-    log.active().file.force();
+    log.active().forceAgain(forced == null ? 0 : forced.position());
 
     return log;
   }

@@ -145,6 +145,21 @@ final class Segment {
         path, file, header.getLong(), header.getLong(), header.getLong(), header.getLong());
   }
 
+  /**
+   * Writes the records from a position on again, and forces them. What a start reads may be in the
+   * page cache only. After a failed force, ext4 keeps those pages as clean, and no force alone
+   * would ever write them.
+   */
+  void forceAgain(long from) throws IOException {
+    var chunk = ByteBuffer.allocate(1 << 16);
+    for (var at = Math.max(from, base); at < end(); at += chunk.limit()) {
+      chunk.clear().limit((int) Math.min(chunk.capacity(), end() - at));
+      file.read(chunk, fileOffset(at));
+      file.write(chunk.flip(), fileOffset(at));
+    }
+    file.force();
+  }
+
   long fileOffset(long position) {
     return position - base + HEADER_BYTES;
   }

@@ -31,7 +31,7 @@
  *   <li>A record is forced before it counts (SYNC_FLUSH) or soon after (ASYNC_FLUSH). A force that
  *       fails is never repeated: the kernel may have dropped the pages and marked them clean, so
  *       the second one would lie. The log takes no more ({@link
- *       org.ordeal.store.CommitLog#failure()}).
+ *       org.ordeal.store.CommitLog#failure()}). The next start writes the unforced end again.
  *   <li>A segment's file and header are forced, and their directory, before a record is written to
  *       it; the one before is forced before that. So only the last segment can have a torn tail.
  *   <li>A tail is cut at the first record that is not intact. Each record says below which position

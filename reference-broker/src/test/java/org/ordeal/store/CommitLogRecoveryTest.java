@@ -402,6 +402,28 @@ class CommitLogRecoveryTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldMakeDurableWhatOnlyThePageCacheHadAfterAFailedForce(boolean noted) throws IOException {
+    var disk = new SimulatedDisk();
+    disk.cacheFailedPages();
+    try (var log = open(disk, OnDamage.REFUSE)) {
+      write(log, 1, 3, 1);
+      if (noted) {
+        log.noteForced();
+      }
+      disk.failForces(1);
+      assertThatThrownBy(() -> write(log, 4, 4, 1)).hasMessageContaining("Input/output error");
+    }
+    try (var log = open(disk, OnDamage.REFUSE)) {
+      write(log, 5, 5, 1);
+    }
+
+    try (var log = open(disk.powerLoss(new Random(1), 0), OnDamage.REFUSE)) {
+      check(log, 1, 5, 1);
+    }
+  }
+
   @Test
   void shouldGoOnWhenAFullDiskHasRoomAgain() throws IOException {
     var disk = new SimulatedDisk();

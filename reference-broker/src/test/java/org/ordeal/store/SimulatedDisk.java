@@ -7,6 +7,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,9 @@ public final class SimulatedDisk implements Disk {
   private static final class Content {
     byte[] durable = {};
     byte[] cached = {};
+
+    /** Bytes that the cache has, and takes for written although they never were. */
+    final BitSet forgotten = new BitSet();
   }
 
   private final Map<Path, Content> names = new TreeMap<>();
@@ -46,6 +50,7 @@ public final class SimulatedDisk implements Disk {
   private int forcesToFail;
   private final Deque<Interference> beforeForce = new ArrayDeque<>();
   private boolean partialWrites;
+  private boolean cachesFailedPages;
   private boolean stalled;
 
   /** The disk of a node. */
@@ -74,6 +79,11 @@ public final class SimulatedDisk implements Disk {
    */
   public synchronized void failForces(int count) {
     forcesToFail = count;
+  }
+
+  /** Lets the pages of a failed force stay readable until the power goes, as ext4 does. */
+  public synchronized void cacheFailedPages() {
+    cachesFailedPages = true;
   }
 
   /** Every operation on a file's content waits until the disk answers again. */
@@ -277,6 +287,7 @@ public final class SimulatedDisk implements Disk {
         if (more > 0) {
           content.cached = Arrays.copyOf(content.cached, (int) end);
         }
+        content.forgotten.clear((int) position, (int) end);
         source.get(content.cached, (int) position, source.remaining());
       }
     }
@@ -310,10 +321,15 @@ public final class SimulatedDisk implements Disk {
         }
         if (forcesToFail > 0) {
           forcesToFail--;
-          content.cached = content.durable.clone();
+          if (cachesFailedPages) {
+            content.forgotten.set(content.durable.length, content.cached.length);
+          } else {
+            content.cached = content.durable.clone();
+          }
           throw new IOException("Input/output error");
         }
         content.durable = content.cached.clone();
+        content.forgotten.stream().forEach(at -> content.durable[at] = 0);
       }
     }
 
