@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.ordeal.faults.EvidenceLog;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -42,6 +43,23 @@ public record Downtime(
       gone &= node.state() == NodeState.GONE;
     }
     return gone;
+  }
+
+  /** Returns whether a broker acknowledges no message. It may be busy for a moment. */
+  boolean hasStopped(String node) {
+    return IntStream.range(0, 3).noneMatch(_ -> environment.acknowledges(node));
+  }
+
+  /** Returns the downtime of only those nodes that acknowledge no message, as no follower does. */
+  Downtime ofStopped() {
+    return new Downtime(
+        environment, id, hit.stream().filter(node -> hasStopped(node.name())).toList(), log);
+  }
+
+  /** Kills the nodes, and then {@linkplain #end ends} their downtime. */
+  void restart(String onWhat) throws FaultException, InterruptedException {
+    kill();
+    end(onWhat);
   }
 
   /**

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
@@ -106,12 +105,10 @@ public final class HoldSyncsFault extends HoldFault {
     @Override
     protected void undo() throws FaultException, DiskException, InterruptedException {
       release();
-      // The first node is a leader, if one was hit. It may be busy for a moment.
-      if (fails(attributes())
-          && IntStream.range(0, 3).noneMatch(_ -> environment.acknowledges(nodes().getFirst()))) {
-        Downtime restart = new Downtime(environment, request.id(), hit, log);
-        restart.kill();
-        restart.end("a disk that works");
+      Downtime outage = new Downtime(environment, request.id(), hit, log);
+      // The first node is a leader, if one was hit.
+      if (fails(attributes()) && outage.hasStopped(nodes().getFirst())) {
+        outage.restart("a disk that works");
       }
     }
   }

@@ -23,6 +23,8 @@ final class Replacement {
   enum After {
     /** Nothing: the disk works again, and that is all. */
     NOTHING,
+    /** A node that acknowledges messages goes on. Any other may have stopped, and is restarted. */
+    RESTART_IF_STOPPED,
     /** They are killed and started on what they wrote. */
     RESTART,
     /** As a machine with a new disk: killed, what is not durable is dropped, started. */
@@ -30,7 +32,10 @@ final class Replacement {
 
     /** As {@link #ATTRIBUTE} says it. */
     static After of(Map<String, Object> attributes) {
-      return valueOf(String.valueOf(attributes.get(ATTRIBUTE.name())).toUpperCase(Locale.ROOT));
+      return valueOf(
+          String.valueOf(attributes.get(ATTRIBUTE.name()))
+              .replace('-', '_')
+              .toUpperCase(Locale.ROOT));
     }
 
     /** Returns the traits of a fault that is healed in this way. */
@@ -46,9 +51,10 @@ final class Replacement {
       Attribute.word(
           "after",
           "what an operator does when the disk is fixed: reboot (what is not durable is gone),"
-              + " restart, nothing",
+              + " restart, restart-if-stopped (unless it acknowledges messages), nothing",
           "reboot",
           "restart",
+          "restart-if-stopped",
           "nothing");
 
   private final After after;
@@ -76,7 +82,7 @@ final class Replacement {
    * @return whether every node that had to go is gone
    */
   boolean goDown() throws FaultException, IOException, InterruptedException {
-    if (after == After.NOTHING || down) {
+    if (after == After.NOTHING || after == After.RESTART_IF_STOPPED || down) {
       return true;
     }
     boolean gone = outage.kill();
@@ -91,6 +97,8 @@ final class Replacement {
   void end() throws FaultException, InterruptedException {
     if (down) {
       outage.end("a disk that works");
+    } else if (after == After.RESTART_IF_STOPPED) {
+      outage.ofStopped().restart("a disk that works");
     }
   }
 }

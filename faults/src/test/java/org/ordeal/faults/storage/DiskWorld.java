@@ -26,6 +26,7 @@ import org.ordeal.faults.disk.DiskVariant;
  */
 final class DiskWorld implements FaultEnvironment, AutoCloseable {
   boolean guardsDisks = true;
+  boolean stopped;
 
   private final DiskControl control;
   private final Path directory;
@@ -99,7 +100,7 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
   public Optional<String> refusesWrites(String broker) {
     File disk = of(broker).toFile();
     return Optional.of("disk full")
-        .filter(_ -> guardsDisks && disk.getUsableSpace() < disk.getTotalSpace() / 10);
+        .filter(_ -> stopped || (guardsDisks && disk.getUsableSpace() < disk.getTotalSpace() / 10));
   }
 
   @Override

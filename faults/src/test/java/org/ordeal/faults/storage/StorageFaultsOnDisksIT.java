@@ -668,6 +668,20 @@ class StorageFaultsOnDisksIT {
     nothingElseChanged();
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, kill start", "false, ''"})
+  void shouldRestartOnlyABrokerThatHasStopped(boolean stopped, String done) throws Exception {
+    Injection error = inject(new DiskErrorFault(), Map.of("after", "restart-if-stopped"));
+    assertThatThrownBy(() -> write(world.of("n0").resolve(LOG), filled('b', PAGE), true))
+        .isInstanceOf(IOException.class);
+    world.stopped = stopped;
+
+    error.heal();
+
+    assertThat(error.tookEffect()).isTrue();
+    assertThat(String.join(" ", world.target("n0").done)).isEqualTo(done);
+  }
+
   @Test
   void shouldRefuseNewSpaceOnAFullDiskAndGoOnReadingAndOverwriting() throws Exception {
     Injection full = inject(new DiskFullFault(), Map.of());

@@ -344,7 +344,10 @@ final class FaultDraw {
     return Optional.empty();
   }
 
-  /** Only a follower can lose its disk without an operator. Throws as {@link Testbed#plan} does. */
+  /**
+   * Only a follower can lose its disk without an operator. A broker is right to stop after a failed
+   * sync, so somebody must then restart it. Throws as {@link Testbed#plan} does.
+   */
   private boolean isFair(List<ScriptStep> round) {
     Schedule schedule =
         Testbed.schedule(run, new FaultScript(null, null, List.of(), List.of(round)));
@@ -352,6 +355,8 @@ final class FaultDraw {
         .noneMatch(
             step ->
                 step.traits().has(UNFAIR)
+                    || (step.traits().has(Trait.FAILS_SYNCS)
+                        && !step.traits().has(Trait.ENDS_PROCESS))
                     || (step.traits().has(Trait.LOSES_DISK)
                         && step.target() != FaultTarget.FOLLOWER));
   }
