@@ -179,12 +179,20 @@ final class GuaranteePlanner {
     tries.forEach(
         (fault, own) ->
             rows.add(new PlannedRow(fault, !fault.equals(HoldTrial.NAME), own, this::admits)));
-    return new PlannedRule(
-        rule,
-        cluster,
-        rows,
-        faults,
-        scope.files(context).map(LikeCluster::caveats).orElse(List.of()));
+    return new PlannedRule(rule, cluster, rows, faults, caveats());
+  }
+
+  private List<String> caveats() {
+    List<String> caveats =
+        new ArrayList<>(scope.files(context).map(LikeCluster::caveats).orElse(List.of()));
+    if (rule.transitions()
+        && context.baseline() != null
+        && faults.stream().noneMatch(RequiredFault::isUpgrade)) {
+      caveats.add(
+          "The rule %s does not start the build on a store of the baseline. That needs real processes, and a baseline with the same features."
+              .formatted(scope.id()));
+    }
+    return caveats;
   }
 
   /**

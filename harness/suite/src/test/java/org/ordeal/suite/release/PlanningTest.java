@@ -196,6 +196,25 @@ class PlanningTest {
         .allMatch(plan -> plan.guarantee().keeps(), "permits no loss");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "process, rocketmq:5.5.0, false",
+    "simulation, rocketmq:5.5.0, true",
+    "process, reference, true"
+  })
+  void shouldSayIfTransitionsLackTheUpgrade(String runtime, String baseline, boolean lacks) {
+    GateSetup setup =
+        simulating(
+            GateSetup.of(
+                "transitions: [{name: t, topology: single, runtime: %s}]".formatted(runtime)));
+    setup.baseline = baseline;
+
+    List<String> lines = setup.testing(APACHE).gate(store).preview(new Lines().testbed());
+
+    assertThat(lines.stream().anyMatch(line -> line.contains("on a store of the baseline")))
+        .isEqualTo(lacks);
+  }
+
   @Test
   void shouldDrawOtherSeedsForAnotherBuild() {
     GateSetup other = GateSetup.rule("faults: [kill]");
