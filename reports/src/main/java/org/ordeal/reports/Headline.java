@@ -18,7 +18,6 @@ import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
@@ -124,10 +123,13 @@ public record Headline(String what, String who, @Nullable Failure failure) {
               .kind()
               .map(kind -> of(kind, count, measured(kind, results)))
               .orElse(withoutAnomaly(first.unrecovered()));
-      boolean behind = failures.stream().allMatch(Headline::isShortQueue);
-      all.add(
-          new Headline(
-              behind ? "A replica lacks the end of a queue" : words.what, words.who, first));
+      String what =
+          allShow(failures, ObservedState.SHORT_QUEUE)
+              ? "A replica lacks the end of a queue"
+              : allShow(failures, ObservedState.LATE_QUEUE)
+                  ? "A replica lacks the beginning of a queue"
+                  : words.what;
+      all.add(new Headline(what, words.who, first));
       lost += first.anomalies().containsKey(AnomalyKind.LOST) ? count : 0;
     }
     addOtherChecks(results, all);
@@ -171,9 +173,10 @@ public record Headline(String what, String who, @Nullable Failure failure) {
     }
   }
 
-  private static boolean isShortQueue(Failure failure) {
-    Anomaly example = failure.evidence().example();
-    return example != null && example.details().observed() == ObservedState.SHORT_QUEUE;
+  private static boolean allShow(List<Failure> failures, ObservedState state) {
+    return failures.stream()
+        .map(failure -> failure.evidence().example())
+        .allMatch(example -> example != null && example.details().observed() == state);
   }
 
   private static Headline withoutAnomaly(List<String> unrecovered) {

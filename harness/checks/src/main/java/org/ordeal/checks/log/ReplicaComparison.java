@@ -96,6 +96,7 @@ record ReplicaComparison(LogPass pass, AnomalyCollector anomalies) {
             queue.key,
             AnomalyDetails.NONE
                 .node(late.node)
+                .observed(ObservedState.LATE_QUEUE)
                 .with("begins", late.min)
                 .with("other", other.node)
                 .with("lacks", (long) lacked.size()),

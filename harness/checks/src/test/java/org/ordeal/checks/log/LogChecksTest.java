@@ -488,6 +488,7 @@ class LogChecksTest {
     assertFails(result, "divergence", 1);
     assertThat(result.anomalies().getFirst().summary())
         .contains("n1 begins at offset 2", "2 earlier messages");
+    assertThat(result.anomalies().getFirst().details().observed()).hasToString("LATE_QUEUE");
   }
 
   @Test

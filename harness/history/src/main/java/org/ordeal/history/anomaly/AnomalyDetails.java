@@ -61,6 +61,8 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     ONLY_IN_LOG,
     /** The node's queue ends before that of another replica. */
     SHORT_QUEUE,
+    /** The node's queue begins after that of another replica. */
+    LATE_QUEUE,
     /** The node's syncs were failing. */
     SYNC_FAILED,
     /** The node's process ended, and no fault had ended it. */

@@ -3201,3 +3201,159 @@
       seen: 仅在模拟的一个原型中出现，该原型给每次写入单独的延迟。Slave 记录该错误 120 次，300 秒内没有任何发送得到确认。我们预计它在真实网络中很少发生。
       remedy: 尚无已知对策。Slave 会自行重试。
       needs: Slave 在正文到达之前读到了 Master 握手应答的头部。
+
+- id: shifted-queue
+  title: After a power loss, a new replica serves messages at wrong offsets
+  assessment:
+    harm: WRONG
+    likelihood: RARE
+    needs: A queue of a new or emptied broker begins after offset 0, as its log begins later than the group's did. The power fails before the queue's first file is synced, which can take 30 s if less than 8 KiB of it are used.
+    status: UNREPORTED
+    upstream: "#7355 has the same line in the log, for another cause."
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [async-master, sync-master, controller], unless: {storeType: defaultRocksDB}}
+  signatures:
+    stores: [moved-message]
+    runs:
+      - anomalies: [divergence]
+        match: [{observed: short-queue}]
+        trace: &shifted 'main - \[BUG]logic queue order maybe wrong, expectLogicOffset: \d+ currentLogicOffset: 0 '
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true}
+      - anomalies: [damaged-store]
+        match: [{store: moved-message}]
+        trace: *shifted
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true}
+  remedy:
+    text: No remedy is known. By the source, running sync on a broker's machine after it has caught up avoids it.
+  analysis:
+    effect: The broker serves all messages of the queue at too small offsets, and so other messages than its replicas.
+    cause: "`ConsumeQueue.putMessagePositionInfo` pads a queue's first file up to the first offset, but only if this process has created the file (line 860 in 5.5.1). After the power loss, the file is there and empty. Recovery appends the first entry at the beginning of the file, and only logs that it belongs elsewhere (lines 878 to 894)."
+    seen: In the simulation, a slave had the 110 messages from offset 93 at the offsets from 0. A real cluster with controllers once showed the same damage after these two faults.
+    simulated: true
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: async-master, flush: sync, nodes: 2, nameServers: 1, properties: {mappedFileSizeCommitLog: "65536"}}
+      load: {workload: durability, timeMillis: 16000, rate: 5, clients: 1, shape: {topics: 1, queues: 1, messageBytes: 1000}}
+      faults:
+        pace: eager
+        script:
+          rounds:
+            - - {fault: "disk-loss:follower", durationMillis: 2000}
+              - {fault: "power-loss:follower", after: healed, delayMillis: 25000, durationMillis: 2000}
+    diagram: |
+      Master->>Slave: copy from offset 93
+      Note over Slave: power loss, the queue's file is empty
+      Note over Slave: puts offset 93 at offset 0
+    chinese:
+      title: 断电后，新副本在错误的位点上返回消息
+      effect: Broker 在过小的位点上返回该队列的所有消息，因此与其他副本返回的消息不同。
+      cause: "`ConsumeQueue.putMessagePositionInfo` 会把队列的第一个文件填充到首个位点，但前提是该文件由本进程创建（5.5.1 第 860 行）。断电后，文件存在但内容为空。恢复过程把第一个条目追加到文件开头，只在日志中记录它本应在别处（第 878 至 894 行）。"
+      seen: 在模拟中，一个 Slave 把从位点 93 开始的 110 条消息放在了从 0 开始的位点上。一个带 Controller 的真实集群在这两个故障之后出现过一次同样的损坏。
+      remedy: 尚无已知对策。从源码看，在 Broker 追平之后于其机器上执行 sync 可以避免。
+      needs: 新建或被清空的 Broker 的日志起点晚于整个组，因此其队列从大于 0 的位点开始。队列的第一个文件刷盘之前发生断电；若该文件的已用部分不足 8 KiB，刷盘可能要等 30 秒。
+      upstream: "#7355 的日志中有同一行，但原因不同。"
+
+- id: newest-file-only
+  title: A new slave copies only the newest file of its master's log
+  assessment:
+    harm: MINOR
+    likelihood: COMMON
+    needs: A slave with an empty store joins a fixed master whose commit log has several files.
+    status: REPORTED
+    upstream: "#3661 asks why, and #9580 asks for a setting that copies the whole log."
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [async-master, sync-master]}
+  signatures:
+    runs:
+      - anomalies: [divergence]
+        match: [{observed: late-queue}]
+        trace: 'master transfer data from [1-9]\d* to slave\S+ and slave request 0\b'
+  remedy:
+    text: No remedy is known. By the source, a slave that starts on a copy of the master's store continues at the end of that copy.
+  analysis:
+    effect: The slave reports that it has caught up, but all older messages are only on the master's disk.
+    cause: If a slave reports the position 0, `DefaultHAConnection` begins the transfer at the start of the master's newest file (lines 288 to 299 in 5.5.1).
+    seen: Seen in the simulation, with small files. A slave that had lost its disk lacked the first 461 messages of a queue.
+    simulated: true
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: async-master, flush: sync, nodes: 2, nameServers: 1, properties: {mappedFileSizeCommitLog: "65536"}}
+      load: {workload: durability, timeMillis: 16000, rate: 20, clients: 1, shape: {topics: 1, queues: 1, messageBytes: 1000}}
+      faults: {requests: ["disk-loss:follower"]}
+    diagram: |
+      Slave->>Master: I have position 0
+      Master->>Slave: the newest file
+      Note over Slave: lacks all older files
+    chinese:
+      title: 新的 Slave 只复制 Master 日志的最新文件
+      effect: Slave 报告已经追平，但所有更早的消息只存在于 Master 的磁盘上。
+      cause: 若 Slave 上报的位置为 0，`DefaultHAConnection` 便从 Master 最新文件的起点开始传输（5.5.1 第 288 至 299 行）。
+      seen: 在使用小文件的模拟中出现。一个丢失磁盘的 Slave 缺少某队列的前 461 条消息。
+      remedy: 尚无已知对策。从源码看，用 Master 存储的副本启动的 Slave 会从该副本的末尾继续复制。
+      needs: 存储为空的 Slave 加入固定的 Master，且该 Master 的 CommitLog 有多个文件。
+      upstream: "#3661 询问其原因，#9580 请求增加复制完整日志的配置项。"
+
+- id: uncounted-message
+  title: An error just after an append hides the next acknowledged message
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: An `Error`, such as an `OutOfMemoryError`, is thrown in a send thread just after it has appended a message, and the JVM goes on.
+    guarantee: *at-least-once
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    stores: [reused-offset]
+    runs:
+      - anomalies: [unreadable]
+        message: SHADOWED
+        most: 5
+        trace: &repeated 'ReputMessageService - Build consume queue repeatedly, .* Diff: -20$'
+        fault: {effects: [fails-thread], hits: LEADER, lasts: true}
+      - anomalies: [damaged-store]
+        match: [{store: reused-offset}]
+        most: 5
+        trace: *repeated
+        fault: {effects: [fails-thread], hits: LEADER, lasts: true}
+  remedy:
+    text: No remedy is known. By the source, -XX:+ExitOnOutOfMemoryError avoids it for a full heap, since a start counts the offsets anew.
+  analysis:
+    effect: The send that met the error fails. The next message of its queue is acknowledged, and no consumer gets it.
+    cause: "`CommitLog.asyncPutMessage` appends a message (line 1109 in 5.5.1), and only later advances the queue's offset, which allocates a `Long` (line 1147). After an error in between, the next message gets the same offset. `ConsumeQueue` takes its entry for a repetition, and drops it (line 872)."
+    seen: Seen only in the simulation, which alone has the fault `thread-error`. The tenth error inside that method hit line 1140, and hid 1 of 1,184 messages.
+    simulated: true
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, flush: sync, nameServers: 1, runtime: simulation}
+      load: {workload: durability, timeMillis: 6000, rate: 20, clients: 1}
+      faults:
+        pace: eager
+        recoveryMillis: 20000
+        script:
+          rounds:
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+            - [{fault: "thread-error:leader@in=CommitLog.asyncPutMessage", durationMillis: 500}]
+      seed: 1
+    diagram: |
+      Broker->>Log: append A at offset 135
+      Note over Broker: error, the offset stays 135
+      Broker->>Log: append B at offset 135
+      Broker->>Producer: SEND_OK for B
+      Log-xQueue: B is dropped
+    chinese:
+      title: 追加之后紧接着抛出 Error，会隐藏下一条已确认的消息
+      effect: 遇到错误的那次发送失败。同一队列的下一条消息得到确认，但没有任何消费者收到它。
+      cause: "`CommitLog.asyncPutMessage` 先追加消息（5.5.1 第 1109 行），之后才推进队列位点，而推进时会分配一个 `Long`（第 1147 行）。若两者之间抛出错误，下一条消息便得到同一位点。`ConsumeQueue` 把它的条目当作重复而丢弃（第 872 行）。"
+      seen: 仅在模拟中出现，只有模拟才有 `thread-error` 故障。注入该方法的第十个错误命中第 1140 行，1,184 条消息中有 1 条被隐藏。
+      remedy: 尚无已知对策。从源码看，堆耗尽时 -XX:+ExitOnOutOfMemoryError 可以避免该问题，因为启动时会重新计算位点。
+      needs: 发送线程刚追加完一条消息就抛出 `Error`（例如 `OutOfMemoryError`），而 JVM 继续运行。
+      guarantee: *at-least-once-zh
