@@ -95,8 +95,8 @@
  *
  * <p>Repairs: a member repairs damage when a reader finds it, and checks its whole log after each
  * start and once a day ({@code Healing}). It rebuilds derived files, and copies damaged records
- * from another member, even without a leader. Damage to the last 200 ms before a crash can look
- * like a torn write, and is then cut off.
+ * from another member, even without a leader. Damage to the last 200 ms before a kill, or to more
+ * before a power loss, can look like a torn write, and is then cut off.
  */
 @NullMarked
 package org.ordeal.replication;

@@ -148,7 +148,8 @@ public class DiskControl implements AutoCloseable {
 
   /**
    * Adds a mark to the record, such as an acknowledgement. All that programs have stored into
-   * memory maps is recorded before it, but does not become durable.
+   * memory maps is recorded before it, but does not become durable. Before Linux 6.16, a page may
+   * be recorded after it.
    */
   public void mark(String disk, String label) throws DiskException {
     call("POST", at(disk) + "/marks", Map.of("label", label));

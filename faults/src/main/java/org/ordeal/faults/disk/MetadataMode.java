@@ -16,9 +16,10 @@ public enum MetadataMode {
   STRICT,
   /**
    * As ext4 ({@code data=ordered}, delayed allocation) does: metadata changes are journaled in
-   * order, and any {@code fsync} commits all that came before it. Truncation, preallocation and the
-   * new size of an append within the last block are metadata; other sizes that writes give to a
-   * file are committed with the data. A file that is renamed over another is flushed.
+   * order, and the {@code fsync} of a file with such a change commits all that came before it.
+   * Truncation, preallocation and the new size of an append within the last block are metadata;
+   * other sizes that writes give to a file are committed with the data. A file that is renamed over
+   * another is flushed.
    */
   EXT4,
   /**

@@ -39,7 +39,8 @@ public record DiskSelfTest(List<String> disks, boolean trusted, List<SelfTestSte
    * and through write, forced and not, and a file is made that nobody syncs; half a second later
    * the power is cut, and what is left is looked at, on the disk and in its backing directory. If
    * there are several, all are then cut while all are written to, in which no write may succeed
-   * that began after a write to another disk had failed.
+   * that began after a write to another disk had failed. That misses a gap shorter than a time
+   * slice of the writers.
    *
    * <p>To be called before anything of worth is on the disks: the cuts drop all unsynced data.
    *
