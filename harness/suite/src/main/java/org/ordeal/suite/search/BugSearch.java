@@ -3,6 +3,7 @@ package org.ordeal.suite.search;
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Sets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -233,7 +234,7 @@ public final class BugSearch implements AutoCloseable {
     DrawnTrial drawn = begin(number);
     TryResult result = store.make(request.build(), drawn.scenario(), 0);
     var made = new MadeTrial(number, drawn, result, watch.stop());
-    earnForWaitingTrials();
+    earnForWaitingTrials(watch.elapsed());
     List<Symptom> shown = reported(result).stream().map(Occurrence::symptom).toList();
     if (comparison == null || shown.isEmpty()) {
       finish(made, symptoms(number, drawn, result, _ -> null), listener);
@@ -243,8 +244,8 @@ public final class BugSearch implements AutoCloseable {
     return compare(new ComparedTrial(made, tries), budget, listener);
   }
 
-  private synchronized void earnForWaitingTrials() {
-    waiting.earn();
+  private synchronized void earnForWaitingTrials(Duration time) {
+    waiting.earn(time);
   }
 
   private boolean compareLater(int turn, SearchBudget budget, SearchListener listener)
@@ -253,7 +254,10 @@ public final class BugSearch implements AutoCloseable {
     synchronized (this) {
       trial = waiting.take(turn);
     }
-    advance(trial);
+    Duration time = advance(trial);
+    synchronized (this) {
+      waiting.spend(time);
+    }
     return compare(trial, budget, listener);
   }
 
@@ -261,8 +265,7 @@ public final class BugSearch implements AutoCloseable {
   private boolean compare(ComparedTrial trial, SearchBudget budget, SearchListener listener)
       throws InterruptedException {
     while (trial.tries.isUrgent() && budget.hasTime()) {
-      advance(trial);
-      earnForWaitingTrials();
+      earnForWaitingTrials(advance(trial));
     }
     if (trial.tries.isFinished()) {
       finish(trial.made, answered(trial), listener);
@@ -275,13 +278,15 @@ public final class BugSearch implements AutoCloseable {
     return false;
   }
 
-  private void advance(ComparedTrial trial) throws InterruptedException {
+  /** Makes one try of a comparison, and returns its time. */
+  private Duration advance(ComparedTrial trial) throws InterruptedException {
     synchronized (this) {
       uncompared.put(trial.made.number, answered(trial)); // for an interrupt
     }
+    Duration before = trial.made.watch.elapsed();
     trial.made.watch.start();
     trial.tries.advance();
-    trial.made.watch.stop();
+    return trial.made.watch.stop().elapsed().minus(before);
   }
 
   private Map<SymptomKey, SymptomWitness> answered(ComparedTrial trial) {

@@ -81,7 +81,7 @@ final class TrialComparison {
       return open.isEmpty();
     }
 
-    /** Returns whether the build shows some symptom in most tries, and the baseline in none. */
+    /** Returns whether the build shows some symptom in each try, and the baseline in none. */
     boolean isUrgent() {
       return open.keySet().stream().anyMatch(this::isLikelyRegression);
     }
@@ -120,7 +120,7 @@ final class TrialComparison {
     }
 
     private boolean isLikelyRegression(Symptom symptom) {
-      return ofBaseline(symptom).hits() == 0 && 2 * ofBuild(symptom).hits() > own.size();
+      return ofBaseline(symptom).hits() == 0 && ofBuild(symptom).hits() == own.size();
     }
 
     /** The baseline keeps breaking down, or the symptom has had all the tries that one gets. */

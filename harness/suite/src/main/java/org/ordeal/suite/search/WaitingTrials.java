@@ -1,5 +1,6 @@
 package org.ordeal.suite.search;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -7,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * The trials whose comparison has no quick answer. An intermittent symptom can need 72 tries, so
- * these trials take turns, and get one try for each try that a new trial gets. Not thread-safe.
+ * these trials take turns, and together get as much time as new trials. Not thread-safe.
  *
  * @param <T> a trial
  */
@@ -19,7 +20,7 @@ final class WaitingTrials<T> {
   private final Map<Integer, T> byTurn = new TreeMap<>();
 
   private int turns;
-  private int owedTries;
+  private Duration owed = Duration.ZERO;
 
   /** Puts a trial at the end of the queue. */
   void add(T trial) {
@@ -28,13 +29,17 @@ final class WaitingTrials<T> {
 
   /** Removes the trial of a turn that begins. */
   T take(int turn) {
-    owedTries = Math.max(0, owedTries - 1);
     return Objects.requireNonNull(byTurn.remove(turn));
   }
 
-  /** Counts a try of a new trial. */
-  void earn() {
-    owedTries = byTurn.isEmpty() ? 0 : owedTries + 1;
+  /** Counts the time that a new trial has taken. */
+  void earn(Duration time) {
+    owed = byTurn.isEmpty() ? Duration.ZERO : owed.plus(time);
+  }
+
+  /** Counts the time of a turn. */
+  void spend(Duration time) {
+    owed = owed.minus(time);
   }
 
   /** Returns all turns in their order. */
@@ -44,6 +49,6 @@ final class WaitingTrials<T> {
 
   /** Returns the turns that come before any new trial. */
   List<Integer> due() {
-    return byTurn.size() >= MAX_WAITING ? all() : all().stream().limit(owedTries).toList();
+    return byTurn.size() >= MAX_WAITING || owed.isPositive() ? all() : List.of();
   }
 }

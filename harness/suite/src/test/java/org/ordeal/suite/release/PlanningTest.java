@@ -208,6 +208,7 @@ class PlanningTest {
             GateSetup.of(
                 "transitions: [{name: t, topology: single, runtime: %s}]".formatted(runtime)));
     setup.baseline = baseline;
+    setup.digests = system -> system;
 
     List<String> lines = setup.testing(APACHE).gate(store).preview(new Lines().testbed());
 
