@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -101,6 +102,14 @@ public final class MessageRecords {
         }
       }
       return "";
+    }
+
+    /**
+     * Returns whether it is the retry or the dead letter of a message, also while it is delayed.
+     */
+    public boolean isGivenBack() {
+      return Stream.of(topic, property("REAL_TOPIC"))
+          .anyMatch(name -> name.startsWith("%RETRY%") || name.startsWith("%DLQ%"));
     }
 
     /** Returns the value of the load's message; empty for another one, or if it is torn. */

@@ -119,7 +119,7 @@ public final class StoreCheck {
 
   /**
    * Returns those of some messages of the load that are intact in a store's log, as far as it can
-   * be read.
+   * be read. Retries do not count: a consumer that cannot give a lost message back sends it anew.
    *
    * @param last the topic of a probe that followed all of them; what is behind it was truncated
    */
@@ -130,7 +130,11 @@ public final class StoreCheck {
       ApacheLog log = new ApacheLog(StoreSource.of(store, ""), 1 << 16);
       for (long at = log.find(log.data.start(), Long.MAX_VALUE); at >= 0; ) {
         Optional<ParsedRecord> record = log.record(at);
-        record.flatMap(ParsedRecord::value).filter(values::contains).ifPresent(seen::add);
+        record
+            .filter(one -> !one.isGivenBack())
+            .flatMap(ParsedRecord::value)
+            .filter(values::contains)
+            .ifPresent(seen::add);
         record.filter(one -> one.topic().equals(last)).ifPresent(_ -> held.addAll(seen));
         at = log.find(at + record.map(ParsedRecord::size).orElse(1), Long.MAX_VALUE);
       }

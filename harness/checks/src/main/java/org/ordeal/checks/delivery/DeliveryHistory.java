@@ -237,6 +237,8 @@ final class DeliveryHistory {
         history
             .sightings(message)
             .filter(seen -> isReceipt(seen) && history.send(message) != null)
+            // A consumer that cannot give a lost message back sends it anew as a retry.
+            .filter(seen -> seen.path() != ReadPath.CONSUME || seen.offset() >= 0)
             .mapToInt(Sighting::completedAt)
             .max()
             .orElse(-1);

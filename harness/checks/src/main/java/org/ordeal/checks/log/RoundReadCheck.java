@@ -23,6 +23,7 @@ import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op.ScanEndOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.QueueOffset;
+import org.ordeal.history.typed.ReadPath;
 import org.ordeal.history.typed.Recorded;
 import org.ordeal.history.typed.Sighting;
 
@@ -70,9 +71,14 @@ public record RoundReadCheck(History history, AnomalyCollector anomalies, Set<St
 
   private void missed(SendOp send, ScanEndOp end) {
     IndexedMessage message = send.message();
+    // A listener may get what its client has buffered, or has sent anew as a retry.
     boolean stored =
         message.inFiles()
-            || history.sightings(message).anyMatch(seen -> seen.invokedAt() > end.completedAt());
+            || history
+                .sightings(message)
+                .anyMatch(
+                    seen ->
+                        seen.path() != ReadPath.CONSUME && seen.invokedAt() > end.completedAt());
     AnomalyKind kind = stored ? AnomalyKind.UNREADABLE : AnomalyKind.LOST;
     var details = AnomalyDetails.of(message.value()).offset(send.offset());
     String what = "no replica served the acknowledged message " + message;

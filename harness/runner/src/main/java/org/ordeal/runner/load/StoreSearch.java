@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.faults.disk.MessageRecords;
+import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.workloads.client.MessageBody;
 
@@ -61,7 +62,8 @@ public final class StoreSearch {
   /**
    * Returns the given values that occur in the logs below a directory: the files of one folder, in
    * order of their names, are one log. A file that cannot be read is skipped: a message that is
-   * only in that file counts as lost.
+   * only in that file counts as lost. Retries do not count: a consumer that cannot give a lost
+   * message back sends it anew.
    *
    * @param last the value of a message that was appended to every log after all others
    */
@@ -80,11 +82,11 @@ public final class StoreSearch {
               if (mark.value.equals(last)) {
                 live.addAll(sinceProbe);
                 sinceProbe.clear();
-              } else if (values.contains(mark.value)) {
+              } else if (values.contains(mark.value) && !isGivenBack(mark)) {
                 sinceProbe.add(mark.value);
               }
             });
-      } catch (IOException unreadable) {
+      } catch (IOException | UncheckedIOException unreadable) {
         // A message that only this file has counts as lost.
       }
     }
@@ -125,15 +127,36 @@ public final class StoreSearch {
    */
   static boolean isWhole(Location mark, long before) throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(mark.file.toFile(), "r")) {
-      ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(mark.offset, CHUNK));
-      long from = mark.offset - bytes.capacity();
-      in.seek(from);
-      in.readFully(bytes.array());
-      List<Integer> starts = MessageRecords.starts(bytes.array());
-      long end = starts.isEmpty() ? 0 : from + starts.getLast() + bytes.getInt(starts.getLast());
+      long end = seekRecord(in, mark) + in.getFilePointer();
       in.seek(Math.max(0, end - 1));
       return mark.offset < end && end <= before && in.read() > 0;
     }
+  }
+
+  private static boolean isGivenBack(Location mark) {
+    try (RandomAccessFile in = new RandomAccessFile(mark.file.toFile(), "r")) {
+      byte[] record = new byte[seekRecord(in, mark)];
+      return mark.offset < in.getFilePointer() + in.read(record)
+          && MessageRecords.parse(ByteBuffer.wrap(record))
+              .filter(ParsedRecord::isGivenBack)
+              .isPresent();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Goes to the last record that begins shortly before a place. Returns its size; 0 for none. */
+  private static int seekRecord(RandomAccessFile in, Location mark) throws IOException {
+    byte[] bytes = new byte[(int) Math.min(mark.offset, CHUNK)];
+    long from = mark.offset - bytes.length;
+    in.seek(from);
+    in.readFully(bytes);
+    List<Integer> starts = MessageRecords.starts(bytes);
+    if (starts.isEmpty()) {
+      return 0;
+    }
+    in.seek(from + starts.getLast());
+    return MessageRecords.size(bytes, starts.getLast());
   }
 
   private static List<Path> files(Path directory) {

@@ -2,14 +2,18 @@ package org.ordeal.runner.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StoreSearchTest {
 
@@ -56,6 +60,33 @@ class StoreSearchTest {
 
     assertThat(StoreSearch.find(directory, Set.of("c0-1", "c0-2", "c0-3", "c0-4"), "probe"))
         .containsExactly("c0-1", "c0-2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders, '', true",
+    "SCHEDULE_TOPIC_XXXX, orders, true",
+    "%RETRY%shop, '', false",
+    "%DLQ%shop, '', false",
+    "SCHEDULE_TOPIC_XXXX, %RETRY%shop, false"
+  })
+  void shouldNotTakeWhatAConsumerHasSentAnewForTheMessage(
+      String topic, String realTopic, boolean found) throws Exception {
+    byte[] body = new byte[64];
+    put(body, 0, "c0-1");
+    CRC32 crc = new CRC32();
+    crc.update(body);
+    byte[] properties = "REAL_TOPIC\1%s\2".formatted(realTopic).getBytes(StandardCharsets.UTF_8);
+    int size = 91 + body.length + topic.length() + properties.length;
+    ByteBuffer log = ByteBuffer.allocate(4096);
+    log.putInt(size).putInt(0xDAA320A7).putInt((int) crc.getValue() & Integer.MAX_VALUE);
+    log.position(84).putInt(body.length).put(body);
+    log.put((byte) topic.length()).put(topic.getBytes(StandardCharsets.UTF_8));
+    log.putShort((short) properties.length).put(properties);
+    put(log.array(), 1000, "probe");
+    Files.write(directory.resolve("0"), log.array());
+
+    assertThat(StoreSearch.find(directory, Set.of("c0-1"), "probe")).hasSize(found ? 1 : 0);
   }
 
   static void put(byte[] file, int at, String value) {
