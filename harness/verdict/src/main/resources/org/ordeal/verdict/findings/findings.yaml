@@ -3228,7 +3228,7 @@
   analysis:
     effect: The broker serves all messages of the queue at too small offsets, and so other messages than its replicas.
     cause: "`ConsumeQueue.putMessagePositionInfo` pads a queue's first file up to the first offset, but only if this process has created the file (line 860 in 5.5.1). After the power loss, the file is there and empty. Recovery appends the first entry at the beginning of the file, and only logs that it belongs elsewhere (lines 878 to 894)."
-    seen: In the simulation, a slave had the 110 messages from offset 93 at the offsets from 0. A real cluster with controllers once showed the same damage after these two faults.
+    seen: In the simulation, a slave had the 110 messages from offset 93 at the offsets from 0. One run of a real cluster showed it too, and a real cluster with controllers once had the same damage.
     simulated: true
     run:
       system: rocketmq:5.5.1
@@ -3248,7 +3248,7 @@
       title: 断电后，新副本在错误的位点上返回消息
       effect: Broker 在过小的位点上返回该队列的所有消息，因此与其他副本返回的消息不同。
       cause: "`ConsumeQueue.putMessagePositionInfo` 会把队列的第一个文件填充到首个位点，但前提是该文件由本进程创建（5.5.1 第 860 行）。断电后，文件存在但内容为空。恢复过程把第一个条目追加到文件开头，只在日志中记录它本应在别处（第 878 至 894 行）。"
-      seen: 在模拟中，一个 Slave 把从位点 93 开始的 110 条消息放在了从 0 开始的位点上。一个带 Controller 的真实集群在这两个故障之后出现过一次同样的损坏。
+      seen: 在模拟中，一个 Slave 把从位点 93 开始的 110 条消息放在了从 0 开始的位点上。真实集群的一次运行也出现了该问题，一个带 Controller 的真实集群也曾出现同样的损坏。
       remedy: 尚无已知对策。从源码看，在 Broker 追平之后于其机器上执行 sync 可以避免。
       needs: 新建或被清空的 Broker 的日志起点晚于整个组，因此其队列从大于 0 的位点开始。队列的第一个文件刷盘之前发生断电；若该文件的已用部分不足 8 KiB，刷盘可能要等 30 秒。
       upstream: "#7355 的日志中有同一行，但原因不同。"
@@ -3356,4 +3356,46 @@
       seen: 仅在模拟中出现，只有模拟才有 `thread-error` 故障。注入该方法的第十个错误命中第 1140 行，1,184 条消息中有 1 条被隐藏。
       remedy: 尚无已知对策。从源码看，堆耗尽时 -XX:+ExitOnOutOfMemoryError 可以避免该问题，因为启动时会重新计算位点。
       needs: 发送线程刚追加完一条消息就抛出 `Error`（例如 `OutOfMemoryError`），而 JVM 继续运行。
+      guarantee: *at-least-once-zh
+
+- id: concurrent-dledger
+  title: With concurrent queue building, a DLedger group serves no message
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: No fault. A DLedger group has enableBuildConsumeQueueConcurrently=true.
+    guarantee: *at-least-once
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [dledger], "on": enableBuildConsumeQueueConcurrently}
+  signatures:
+    runs:
+      - anomalies: [unreadable]
+  remedy:
+    text: Keep the default enableBuildConsumeQueueConcurrently=false.
+    properties: {enableBuildConsumeQueueConcurrently: "false"}
+    prevents: true
+    trial: With it, a simulated run served every message.
+  analysis:
+    effect: The group acknowledges sends, but its queues stay empty. Its logs name no error.
+    cause: "`ConcurrentReputMessageService.preCheckMessageAndReturnSize` reads the log as if it had plain messages (lines 3074 to 3096 of `DefaultMessageStore` in 5.5.1). A DLedger entry begins with a header of its own, so the check rejects the first entry, and does so again for ever."
+    seen: Seen in the simulation, and in one run of a real cluster, which served none of 191 acknowledged messages.
+    simulated: true
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: dledger, flush: async, nameServers: 1, properties: {enableBuildConsumeQueueConcurrently: "true"}}
+      load: {workload: durability, timeMillis: 6000, rate: 20, clients: 1}
+      faults: {requests: [], recoveryMillis: 20000}
+    diagram: |
+      Producer->>Log: send
+      Log->>Producer: SEND_OK
+      Log-xQueue: the entry has the wrong magic code
+    chinese:
+      title: 并发构建队列时，DLedger 组不返回任何消息
+      effect: 该组确认发送，但其队列始终为空。日志中没有任何错误。
+      cause: "`ConcurrentReputMessageService.preCheckMessageAndReturnSize` 按普通消息的格式读取日志（5.5.1 中 `DefaultMessageStore` 第 3074 至 3096 行）。DLedger 条目以自己的头部开始，因此该检查拒绝第一个条目，并一直如此。"
+      seen: 在模拟中出现，也在真实集群的一次运行中出现：191 条已确认的消息全部无法读取。
+      remedy: 保持默认值 enableBuildConsumeQueueConcurrently=false。
+      trial: 这样设置后，一次模拟运行返回了所有消息。
+      needs: 无需故障。DLedger 组设置了 enableBuildConsumeQueueConcurrently=true。
       guarantee: *at-least-once-zh
