@@ -39,7 +39,7 @@ nav:
       - verdicts.md
       - limits.md
   - How to:
-      - Gate a build: [how-to/chaos.md, how-to/policy.md, how-to/gate-rules.md, how-to/summary.md, how-to/coverage.md]
+      - Gate a build: [how-to/maven.md, how-to/chaos.md, how-to/policy.md, how-to/gate-rules.md, how-to/summary.md, how-to/coverage.md]
       - Find bugs: [how-to/faults.md, how-to/simulation.md, how-to/spec.md, how-to/acknowledgements.md, how-to/search.md, how-to/explore.md, how-to/conformance.md, how-to/exec.md, how-to/histories.md, how-to/containers.md]
       - Your cluster: [how-to/lint.md, how-to/settings.md, how-to/compare.md, how-to/speed.md, how-to/incident.md, how-to/audit.md]
       - Your clients: [how-to/program.md, how-to/cluster.md]
@@ -80,6 +80,7 @@ nav:
       - tutorials/test.zh.md
       - tutorials/program.zh.md
       - tutorials/junit.zh.md
+      - how-to/maven.zh.md
       - how-to/chaos.zh.md
       - how-to/policy.zh.md
       - verdicts.zh.md

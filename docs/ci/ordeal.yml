@@ -1,4 +1,4 @@
-# For a broker whose pom has Ordeal's plugin: docs/how-to/chaos.md. Copy this to .github/workflows/.
+# For a broker whose pom has Ordeal's plugin: docs/how-to/maven.md. Copy this to .github/workflows/.
 name: ordeal
 on: [push, pull_request]
 permissions:
