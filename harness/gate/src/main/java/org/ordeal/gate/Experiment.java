@@ -179,7 +179,7 @@ final class Experiment {
                 other ->
                     new SamplePair(
                         underAnyFault(candidate.of(other), symptom),
-                        underAnyFault(baseline.of(other), symptom)))
+                        underAnyFault(comparableTries(other, symptom), symptom)))
             .filter(pair -> pair.baseline().size() > 0)
             .toList();
     if (pairs.stream().filter(SamplePair::leansToCandidate).count() <= 1
@@ -194,6 +194,11 @@ final class Experiment {
             .toList();
     Attribution answer = untried.isEmpty() ? Attribution.SPREAD : Attribution.NEEDS_TRIALS;
     return new Inquiry(answer, alone.candidate, alone.baseline, untried);
+  }
+
+  private List<TryResult> comparableTries(String kind, Symptom symptom) {
+    return Samples.comparable(
+        baseline.of(kind), candidate.of(kind), symptom.under(Symptom.ANY_FAULT));
   }
 
   /** Returns whether a kind has shown a symptom under a fault for which the policy accepts it. */

@@ -2,6 +2,7 @@ package org.ordeal.gate;
 
 import com.google.common.math.Quantiles;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,19 +34,18 @@ public record Samples(List<Long> amounts) {
    */
   public static Samples ofBaseline(
       List<TryResult> baseline, List<TryResult> candidate, Symptom symptom) {
-    if (!symptom.fault().equals(Symptom.ANY_FAULT)) {
-      return of(baseline, symptom);
-    }
-    List<Symptom> shared =
-        candidate.stream()
-            .filter(one -> one.amount(symptom) > 0)
-            .flatMap(TryResult::breakdowns)
-            .toList();
-    return of(
-        baseline.stream()
-            .filter(one -> one.amount(symptom) > 0 || one.breakdowns().allMatch(shared::contains))
-            .toList(),
-        symptom);
+    boolean drawn = symptom.fault().equals(Symptom.ANY_FAULT);
+    return of(drawn ? comparable(baseline, candidate, symptom) : baseline, symptom);
+  }
+
+  /** Leaves out the drawn tries that break down unlike the candidate's, and lack its symptom. */
+  static List<TryResult> comparable(
+      List<TryResult> baseline, List<TryResult> candidate, Symptom symptom) {
+    List<TryResult> showing = candidate.stream().filter(one -> one.amount(symptom) > 0).toList();
+    Predicate<Symptom> shared = end -> showing.stream().allMatch(one -> one.amount(end) > 0);
+    return baseline.stream()
+        .filter(one -> one.amount(symptom) > 0 || one.breakdowns().allMatch(shared))
+        .toList();
   }
 
   public int size() {

@@ -107,6 +107,30 @@ class GateTest {
     assertThat(drawn.baseline).hasSizeLessThan(10);
   }
 
+  @Test
+  void shouldNotAddUpTheBreakdownsOfABaselineToARegression() {
+    FakeGate drawn = new FakeGate(1);
+    IntStream.range(0, 8).forEach(number -> drawn.rule("drawn " + number, Repetition.EXACT, 1));
+
+    assertThat(drawn.play(inDrawnTrial("lost"), inDrawnTrial("unrecovered")).rows())
+        .extracting(GateDecision.DecidedRow::standing)
+        .contains(Standing.UNDECIDED)
+        .doesNotContain(Standing.BROKEN);
+  }
+
+  @Test
+  void shouldNotTrustABrokenBaselineBecauseTheCandidateBrokeDownOnce() {
+    FakeGate drawn = new FakeGate(1).rule("drawn", Repetition.EXACT, 4);
+    AtomicInteger tries = new AtomicInteger();
+    FakeBuild own =
+        (kind, random) ->
+            inDrawnTrial(tries.incrementAndGet() == 2 ? "lost unrecovered" : "lost")
+                .run(kind, random);
+
+    assertThat(drawn.play(own, inDrawnTrial("unrecovered")).rows().getLast().standing())
+        .isEqualTo(Standing.UNDECIDED);
+  }
+
   private static FakeBuild inDrawnTrial(String anomalies) {
     return (_, _) ->
         Stream.of(anomalies.split(" "))
