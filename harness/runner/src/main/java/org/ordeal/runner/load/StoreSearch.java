@@ -57,6 +57,41 @@ public final class StoreSearch {
     }
   }
 
+  /** Takes the places of one file in their order. */
+  private static final class MessageFinder implements Consumer<Location> {
+    private final Set<String> wanted;
+    private final String probe;
+    private final Set<String> sinceProbe;
+    private final Set<String> live;
+    private String previousValue = "";
+    private long previousOffset;
+
+    /** The last place of another message; the record of this one begins behind it. */
+    private long otherOffset;
+
+    MessageFinder(Set<String> wanted, String probe, Set<String> sinceProbe, Set<String> live) {
+      this.wanted = wanted;
+      this.probe = probe;
+      this.sinceProbe = sinceProbe;
+      this.live = live;
+    }
+
+    @Override
+    public void accept(Location mark) {
+      if (!mark.value.equals(previousValue)) {
+        otherOffset = previousOffset;
+      }
+      previousValue = mark.value;
+      previousOffset = mark.offset;
+      if (mark.value.equals(probe)) {
+        live.addAll(sinceProbe);
+        sinceProbe.clear();
+      } else if (wanted.contains(mark.value) && !isGivenBack(mark, mark.offset - otherOffset)) {
+        sinceProbe.add(mark.value);
+      }
+    }
+  }
+
   private StoreSearch() {}
 
   /**
@@ -73,19 +108,7 @@ public final class StoreSearch {
     for (Path file : files(directory)) {
       Set<String> sinceProbe = logs.computeIfAbsent(file.resolveSibling(""), f -> new HashSet<>());
       try {
-        scan(
-            file,
-            0,
-            Long.MAX_VALUE,
-            false,
-            mark -> {
-              if (mark.value.equals(last)) {
-                live.addAll(sinceProbe);
-                sinceProbe.clear();
-              } else if (values.contains(mark.value) && !isGivenBack(mark)) {
-                sinceProbe.add(mark.value);
-              }
-            });
+        scan(file, 0, Long.MAX_VALUE, false, new MessageFinder(values, last, sinceProbe, live));
       } catch (IOException | UncheckedIOException unreadable) {
         // A message that only this file has counts as lost.
       }
@@ -127,15 +150,15 @@ public final class StoreSearch {
    */
   static boolean isWhole(Location mark, long before) throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(mark.file.toFile(), "r")) {
-      long end = seekRecord(in, mark) + in.getFilePointer();
+      long end = seekRecord(in, mark, CHUNK) + in.getFilePointer();
       in.seek(Math.max(0, end - 1));
       return mark.offset < end && end <= before && in.read() > 0;
     }
   }
 
-  private static boolean isGivenBack(Location mark) {
+  private static boolean isGivenBack(Location mark, long reach) {
     try (RandomAccessFile in = new RandomAccessFile(mark.file.toFile(), "r")) {
-      byte[] record = new byte[seekRecord(in, mark)];
+      byte[] record = new byte[seekRecord(in, mark, Math.min(reach, MessageRecords.MAX_BYTES))];
       return mark.offset < in.getFilePointer() + in.read(record)
           && MessageRecords.parse(ByteBuffer.wrap(record))
               .filter(ParsedRecord::isGivenBack)
@@ -145,9 +168,12 @@ public final class StoreSearch {
     }
   }
 
-  /** Goes to the last record that begins shortly before a place. Returns its size; 0 for none. */
-  private static int seekRecord(RandomAccessFile in, Location mark) throws IOException {
-    byte[] bytes = new byte[(int) Math.min(mark.offset, CHUNK)];
+  /**
+   * Goes to the last record that begins within some bytes before a place. Returns its size; 0 for
+   * none.
+   */
+  private static int seekRecord(RandomAccessFile in, Location mark, long reach) throws IOException {
+    byte[] bytes = new byte[(int) Math.min(mark.offset, reach)];
     long from = mark.offset - bytes.length;
     in.seek(from);
     in.readFully(bytes);

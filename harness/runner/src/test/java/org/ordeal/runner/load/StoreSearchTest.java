@@ -72,18 +72,19 @@ class StoreSearchTest {
   })
   void shouldNotTakeWhatAConsumerHasSentAnewForTheMessage(
       String topic, String realTopic, boolean found) throws Exception {
-    byte[] body = new byte[64];
+    byte[] body = new byte[100_000];
     put(body, 0, "c0-1");
+    put(body, body.length - 64, "c0-1"); // as far from the start as its key
     CRC32 crc = new CRC32();
     crc.update(body);
     byte[] properties = "REAL_TOPIC\1%s\2".formatted(realTopic).getBytes(StandardCharsets.UTF_8);
     int size = 91 + body.length + topic.length() + properties.length;
-    ByteBuffer log = ByteBuffer.allocate(4096);
+    ByteBuffer log = ByteBuffer.allocate(size + 4096);
     log.putInt(size).putInt(0xDAA320A7).putInt((int) crc.getValue() & Integer.MAX_VALUE);
     log.position(84).putInt(body.length).put(body);
     log.put((byte) topic.length()).put(topic.getBytes(StandardCharsets.UTF_8));
     log.putShort((short) properties.length).put(properties);
-    put(log.array(), 1000, "probe");
+    put(log.array(), size + 1000, "probe");
     Files.write(directory.resolve("0"), log.array());
 
     assertThat(StoreSearch.find(directory, Set.of("c0-1"), "probe")).hasSize(found ? 1 : 0);
