@@ -82,7 +82,8 @@ final class SearchText {
       case null -> "";
       case REGRESSION, SPREAD, ON_SAME_INPUT -> ": a regression";
       case LARGER -> ": larger than in the baseline";
-      case NEEDS_TRIALS -> ": not compared, as the time was up or the baseline broke down";
+      case NEEDS_TRIALS ->
+          ": undecided, as the time or the tries were used up, or the baseline broke down";
       case TOO_RARE -> ": not seen like this in the baseline, but too rare to tell";
       case INHERITED -> ": the baseline has it too";
     };

@@ -3207,7 +3207,7 @@
   assessment:
     harm: WRONG
     likelihood: RARE
-    needs: A queue of a new or emptied broker begins after offset 0, as its log begins later than the group's did. The power fails before the queue's first file is synced, which can take 30 s if less than 8 KiB of it are used.
+    needs: A queue of a new or emptied broker begins after offset 0, as its log begins later than the group's did. The power fails before the queue's first file is on disk. If less than 8 KiB of it are used, that waits for the kernel, usually 30 s.
     status: UNREPORTED
     upstream: "#7355 has the same line in the log, for another cause."
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
@@ -3250,7 +3250,7 @@
       cause: "`ConsumeQueue.putMessagePositionInfo` 会把队列的第一个文件填充到首个位点，但前提是该文件由本进程创建（5.5.1 第 860 行）。断电后，文件存在但内容为空。恢复过程把第一个条目追加到文件开头，只在日志中记录它本应在别处（第 878 至 894 行）。"
       seen: 在模拟中，一个 Slave 把从位点 93 开始的 110 条消息放在了从 0 开始的位点上。真实集群的一次运行也出现了该问题，一个带 Controller 的真实集群也曾出现同样的损坏。
       remedy: 尚无已知对策。从源码看，在 Broker 追平之后于其机器上执行 sync 可以避免。
-      needs: 新建或被清空的 Broker 的日志起点晚于整个组，因此其队列从大于 0 的位点开始。队列的第一个文件刷盘之前发生断电；若该文件的已用部分不足 8 KiB，刷盘可能要等 30 秒。
+      needs: 新建或被清空的 Broker 的日志起点晚于整个组，因此其队列从大于 0 的位点开始。队列的第一个文件刷盘之前发生断电；若该文件的已用部分不足 8 KiB，则要等内核回写，通常为 30 秒。
       upstream: "#7355 的日志中有同一行，但原因不同。"
 
 - id: newest-file-only
