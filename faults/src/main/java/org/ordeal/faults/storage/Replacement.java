@@ -2,6 +2,7 @@ package org.ordeal.faults.storage;
 
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 import static org.ordeal.history.FaultTraits.Trait.REBOOTS_WHEN_HEALED;
+import static org.ordeal.history.FaultTraits.Trait.SPARES_WORKING_NODES;
 
 import java.io.IOException;
 import java.util.Locale;
@@ -42,6 +43,7 @@ final class Replacement {
     FaultTraits addTo(FaultTraits traits) {
       return traits
           .withIf(this != NOTHING, ENDS_PROCESS)
+          .withIf(this == RESTART_IF_STOPPED, SPARES_WORKING_NODES)
           .withIf(this == REBOOT, REBOOTS_WHEN_HEALED);
     }
   }

@@ -86,6 +86,8 @@ public record FaultTraits(Set<Trait> effects, @JsonInclude(NON_NULL) @Nullable S
     TESTS_ACKNOWLEDGEMENTS,
     /** Fails one thread. Whether {@link #ENDS_PROCESS} follows is up to the process. */
     FAILS_THREAD,
+    /** {@link #ENDS_PROCESS} holds only for the nodes that have stopped working. */
+    SPARES_WORKING_NODES,
     /** Holds the load of the clients while it lasts, and touches no server. */
     PAUSES_LOAD,
     /** Lets brokers delete the messages that they have, as if the retention time were over. */
@@ -150,6 +152,11 @@ public record FaultTraits(Set<Trait> effects, @JsonInclude(NON_NULL) @Nullable S
   /** Returns whether the fault can take messages by a cause; an unknown fault can by each. */
   public boolean takes(LossCause cause) {
     return effects.stream().anyMatch(effect -> effect.causes.contains(cause));
+  }
+
+  /** Returns whether a node that it hits may go on, although the fault declares its end. */
+  public boolean mayLeaveRunning() {
+    return has(Trait.FAILS_THREAD, Trait.SPARES_WORKING_NODES);
   }
 
   /** Returns whether the fault is known to drop unsynced data, at whichever moment. */

@@ -480,6 +480,7 @@ public final class FaultTimeline {
    */
   public boolean restarted(String node, long since, long until) {
     return windows.stream()
+        .filter(window -> !window.traits.mayLeaveRunning())
         .anyMatch(window -> since < window.beganAt && window.healedAt < until && window.ends(node));
   }
 

@@ -101,7 +101,7 @@ public final class FaultAction {
   /** Notes the processes and disks as they are before the injection. */
   void witness(FaultEnvironment environment) {
     for (Trait claim : List.of(ENDS_PROCESS, DROPS_UNSYNCED)) {
-      if (entry.traits().has(claim) && !entry.traits().has(Trait.FAILS_THREAD)) {
+      if (entry.traits().has(claim) && !entry.traits().mayLeaveRunning()) {
         before.put(claim, lives(environment, claim));
       }
     }

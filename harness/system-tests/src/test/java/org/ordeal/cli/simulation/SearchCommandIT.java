@@ -13,6 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.history.FaultRecord;
@@ -69,6 +70,23 @@ class SearchCommandIT {
 
     assertThat(run.code()).as(run.output()).isEqualTo(64);
     assertThat(store).isEmptyDirectory();
+  }
+
+  /** The broker stops after a failed sync. An error of a file that it does not need spares it. */
+  @ParameterizedTest
+  @CsvSource({"'', true", "@path=**/forced@operation=write@count=1, false"})
+  void shouldRestartOnlyABrokerThatHasStopped(String attributes, boolean stops) throws IOException {
+    SimulatedTrial trial =
+        SimulatedTrial.of(
+            store,
+            "durability --topology=single --rate=20 --time=10s --seed=1 --faults=disk-error:leader@after=restart-if-stopped"
+                + attributes);
+
+    assertThat(trial.command().code()).as(trial.command().output()).isZero();
+    assertThat(trial.results().faults())
+        .isNotEmpty()
+        .allMatch(FaultRecord::tookEffect)
+        .allMatch(fault -> fault.seen(FaultRecord.Fact.ENDED).isEmpty() != stops);
   }
 
   @Test
