@@ -3,7 +3,9 @@ package org.ordeal.gate;
 import static java.util.stream.Collectors.toSet;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -58,6 +60,12 @@ final class Experiment {
           : SamplePair.chance(List.of(new SamplePair(candidate, baseline)));
     }
   }
+
+  /** The simulated kinds of a cluster, and how often each build shows one symptom in them. */
+  private record PooledTries(List<String> kinds, List<SamplePair> pairs) {}
+
+  /** By cluster and symptom; the symptoms of all faults share an entry. */
+  private final Map<List<Object>, PooledTries> pools = new HashMap<>();
 
   private final GatePlan plan;
   private final BuildTries candidate;
@@ -169,10 +177,28 @@ final class Experiment {
     if (alone.attribution.isWorse()) {
       return alone;
     }
-    List<String> kinds =
-        simulatedKinds(cluster(kind)).stream()
-            .filter(other -> !isAccepted(other, symptom))
+    PooledTries pooled =
+        pools.computeIfAbsent(
+            List.of(cluster(kind), symptom.under(Symptom.ANY_FAULT)),
+            _ -> pool(cluster(kind), symptom));
+    List<SamplePair> pairs = pooled.pairs;
+    if (pairs.stream().filter(SamplePair::leansToCandidate).count() <= 1
+        || !comparison(kind).isClearlyMoreFrequent(pairs)) {
+      return alone;
+    }
+    // The baseline was tried where the candidate failed, so those kinds alone favour the baseline.
+    List<TryRequest> untried =
+        pooled.kinds.stream()
+            .filter(other -> baseline.complete(other) == 0)
+            .flatMap(other -> next(BuildRole.BASELINE, other, symptom).stream())
             .toList();
+    Attribution answer = untried.isEmpty() ? Attribution.SPREAD : Attribution.NEEDS_TRIALS;
+    return new Inquiry(answer, alone.candidate, alone.baseline, untried);
+  }
+
+  private PooledTries pool(String cluster, Symptom symptom) {
+    List<String> kinds =
+        simulatedKinds(cluster).stream().filter(other -> !isAccepted(other, symptom)).toList();
     List<SamplePair> pairs =
         kinds.stream()
             .map(
@@ -182,18 +208,7 @@ final class Experiment {
                         underAnyFault(comparableTries(other, symptom), symptom)))
             .filter(pair -> pair.baseline().size() > 0)
             .toList();
-    if (pairs.stream().filter(SamplePair::leansToCandidate).count() <= 1
-        || !comparison(kind).isClearlyMoreFrequent(pairs)) {
-      return alone;
-    }
-    // The baseline was tried where the candidate failed, so those kinds alone favour the baseline.
-    List<TryRequest> untried =
-        kinds.stream()
-            .filter(other -> baseline.complete(other) == 0)
-            .flatMap(other -> next(BuildRole.BASELINE, other, symptom).stream())
-            .toList();
-    Attribution answer = untried.isEmpty() ? Attribution.SPREAD : Attribution.NEEDS_TRIALS;
-    return new Inquiry(answer, alone.candidate, alone.baseline, untried);
+    return new PooledTries(kinds, pairs);
   }
 
   private List<TryResult> comparableTries(String kind, Symptom symptom) {

@@ -41,10 +41,10 @@ public record Samples(List<Long> amounts) {
   /** Leaves out the drawn tries that break down unlike the candidate's, and lack its symptom. */
   static List<TryResult> comparable(
       List<TryResult> baseline, List<TryResult> candidate, Symptom symptom) {
-    List<TryResult> showing = candidate.stream().filter(one -> one.amount(symptom) > 0).toList();
-    Predicate<Symptom> shared = end -> showing.stream().allMatch(one -> one.amount(end) > 0);
+    Predicate<Symptom> shared =
+        end -> candidate.stream().allMatch(one -> one.amount(symptom) == 0 || one.amount(end) > 0);
     return baseline.stream()
-        .filter(one -> one.amount(symptom) > 0 || one.breakdowns().allMatch(shared))
+        .filter(one -> one.breakdowns().allMatch(shared) || one.amount(symptom) > 0)
         .toList();
   }
 
