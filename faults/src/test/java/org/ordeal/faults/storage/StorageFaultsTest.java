@@ -95,7 +95,7 @@ class StorageFaultsTest {
         "disk-slow     | rate_kbps  | 0            | must lie between 1 and",
         "disk-error    | operation  | sing         | must be one of fsync, write, read",
         "disk-error    | persistent | maybe        | must be one of no, yes",
-        "disk-error    | after      | lunch        | must be one of reboot, restart, nothing",
+        "disk-error    | after      | lunch        | must be one of reboot, restart, restart-if-stopped, nothing",
         "disk-error    | count      | -1           | must lie between 0 and",
         "disk-full     | free_bytes | -1           | must lie between 0 and",
         "bit-flip      | bits       | 0            | must lie between 1 and 4096",
