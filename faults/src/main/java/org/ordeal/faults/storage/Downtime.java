@@ -50,7 +50,7 @@ public record Downtime(
     return IntStream.range(0, 3).noneMatch(_ -> environment.acknowledges(node));
   }
 
-  /** Returns the downtime of only those nodes that acknowledge no message, as no follower does. */
+  /** Returns the downtime of the nodes that acknowledge no message, and so of every follower. */
   Downtime ofStopped() {
     return new Downtime(
         environment, id, hit.stream().filter(node -> hasStopped(node.name())).toList(), log);

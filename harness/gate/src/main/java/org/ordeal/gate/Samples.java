@@ -29,8 +29,7 @@ public record Samples(List<Long> amounts) {
 
   /**
    * Returns the amounts in those tries of a baseline that tell whether it has a candidate's
-   * symptom. A try that breaks down where the candidate does not cannot show that it lacks the
-   * symptom.
+   * symptom. A try that ends early proves no absence, unless the candidate ends in the same way.
    */
   public static Samples ofBaseline(
       List<TryResult> baseline, List<TryResult> candidate, Symptom symptom) {

@@ -112,7 +112,7 @@ final class FaultWindow {
     return gone.storedAt() >= reachesBackTo || (cause == LossCause.DAMAGED && ofAnyAge());
   }
 
-  /** Returns whether it ends the process of a node, unless it may leave that node running. */
+  /** Returns whether it may end the process of a node; see {@link FaultTraits#mayLeaveRunning}. */
   boolean ends(String node) {
     return (traits.has(ENDS_PROCESS, UNKNOWN) || traits.destroys())
         && (nodes.isEmpty() || nodes.contains(node));
