@@ -39,7 +39,9 @@ public sealed interface ClusterEvent {
    * One injection of a fault.
    *
    * @param number unique among the faults of a history
-   * @param traits what it can do; a history keeps no wording
+   * @param traits what it can do; a history keeps no wording. If the fault has {@linkplain
+   *     FaultTraits#mayLeaveRunning left all its nodes running}, its healing lacks {@code
+   *     ENDS_PROCESS}
    * @param nodes the nodes that it hits; empty while they are not known
    * @param attributes the settings that were asked for, without defaults
    * @param flushInterval of the brokers, if it is longer than RocketMQ's default

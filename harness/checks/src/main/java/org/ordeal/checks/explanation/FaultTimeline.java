@@ -395,8 +395,7 @@ public final class FaultTimeline {
       healings.putIfAbsent(fault.number(), nanos);
     } else if (window != null && stage.over()) {
       open.remove(fault.id());
-      window.healedAt = position;
-      window.healedNanos = nanos;
+      window.healed(fault.traits(), position, nanos);
       recovery.healed(window);
     }
   }

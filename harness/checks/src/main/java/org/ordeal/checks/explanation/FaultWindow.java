@@ -63,6 +63,9 @@ final class FaultWindow {
   /** Beginning of the first fault after {@link #settledAt}. */
   long followedAt = Long.MAX_VALUE;
 
+  /** True where its healing says that no process has ended. */
+  private boolean spared;
+
   FaultWindow(FaultInfo fault, long beganAt, long beganNanos, long reachesBackTo) {
     this.fault = fault;
     this.traits = fault.traits();
@@ -83,6 +86,13 @@ final class FaultWindow {
     if (traits.has(DROPS_UNSYNCED, DAMAGES_FILES, LOSES_DISK)) {
       hitAt = position;
     }
+  }
+
+  /** Takes the end of the fault, with the traits that this event states. */
+  void healed(FaultTraits shown, long position, long nanos) {
+    healedAt = position;
+    healedNanos = nanos;
+    spared = shown.mayLeaveRunning() && !shown.has(ENDS_PROCESS);
   }
 
   /**
@@ -114,7 +124,8 @@ final class FaultWindow {
 
   /** Returns whether it may end the process of a node; see {@link FaultTraits#mayLeaveRunning}. */
   boolean ends(String node) {
-    return (traits.has(ENDS_PROCESS, UNKNOWN) || traits.destroys())
+    return !spared
+        && (traits.has(ENDS_PROCESS, UNKNOWN) || traits.destroys())
         && (nodes.isEmpty() || nodes.contains(node));
   }
 

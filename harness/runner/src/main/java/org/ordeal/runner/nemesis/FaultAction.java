@@ -28,6 +28,7 @@ import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
@@ -85,6 +86,9 @@ public final class FaultAction {
   /** A declared effect that processes or disks contradict. */
   private volatile @Nullable String unshown;
 
+  /** True where it may end processes, and those of all its nodes have outlived it. */
+  private volatile boolean spared;
+
   public FaultAction(int number, Schedule.Entry entry, long seed) {
     this.number = number;
     this.entry = entry;
@@ -101,7 +105,7 @@ public final class FaultAction {
   /** Notes the processes and disks as they are before the injection. */
   void witness(FaultEnvironment environment) {
     for (Trait claim : List.of(ENDS_PROCESS, DROPS_UNSYNCED)) {
-      if (entry.traits().has(claim) && !entry.traits().mayLeaveRunning()) {
+      if (entry.traits().has(claim)) {
         before.put(claim, lives(environment, claim));
       }
     }
@@ -133,14 +137,23 @@ public final class FaultAction {
         (claim, then) -> {
           Map<String, Long> now = lives(environment, claim);
           Collection<String> hit = nodes().isEmpty() ? then.keySet() : nodes();
-          if (!hit.isEmpty()
-              && hit.stream()
-                  .allMatch(
-                      node -> then.containsKey(node) && then.get(node).equals(now.get(node)))) {
+          boolean unchanged =
+              !hit.isEmpty()
+                  && hit.stream()
+                      .allMatch(
+                          node -> then.containsKey(node) && then.get(node).equals(now.get(node)));
+          if (unchanged && claim == ENDS_PROCESS && entry.traits().mayLeaveRunning()) {
+            spared = true;
+          } else if (unchanged) {
             unshown =
                 "It declares %s, and its nodes show nothing of that.".formatted(claim.label());
           }
         });
+  }
+
+  /** Returns what it declares, without an end of processes that is known not to have come. */
+  FaultTraits traits() {
+    return spared ? entry.traits().without(ENDS_PROCESS) : entry.traits();
   }
 
   /** Records that the fault is active. */

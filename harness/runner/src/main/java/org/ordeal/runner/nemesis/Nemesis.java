@@ -582,7 +582,7 @@ public final class Nemesis {
     return new FaultInfo(
         entry.fault(),
         action.number,
-        entry.traits(),
+        action.traits(),
         entry.target(),
         action.nodes(),
         entry.attributes(),
