@@ -88,7 +88,7 @@ public final class SearchCommand extends Subcommand {
       names = "--time",
       paramLabel = "DURATION",
       defaultValue = "10m",
-      description = "Time after which no further run begins. Default: ${DEFAULT-VALUE}.")
+      description = "Time after which no further trial begins. Default: ${DEFAULT-VALUE}.")
   private Duration time;
 
   @Option(
@@ -178,6 +178,12 @@ public final class SearchCommand extends Subcommand {
     SystemUnderTest build = resolve(testbed, name);
     String oldName = baseline == null ? "" : SpecFile.systemName(baseline);
     SystemUnderTest old = baseline == null ? null : resolve(testbed, oldName);
+    if (old != null && old.digest().equals(build.digest())) {
+      console.summary(
+          "The baseline %s is the very build that is tested, so it excuses no failure."
+              .formatted(baseline));
+      old = null;
+    }
     SpaceLimits limits = new SpaceLimits(topologies, KnownKeys.spelling("", properties));
     TrialSpace space = TrialSpace.of(name, build, old, limits);
     var _ = space.draw(seed, 0); // A wrong command line creates no directory.

@@ -145,9 +145,10 @@ final class SearchText {
               ? "No trial has shown a symptom."
               : "The baseline has every symptom too.";
       case UNKNOWN ->
-          state.effort().acknowledged() == 0
+          !state.effort().hasJudgedEnough()
                   && state.rows().stream().allMatch(row -> row.verdict() == Verdict.PASS)
-              ? "No cluster got as far as an acknowledged message."
+              ? "Too few clusters ran until their messages were judged: %d."
+                  .formatted(state.effort().judged())
               : "No failure is certain, but some trials are undecided.";
     };
   }

@@ -118,7 +118,7 @@ final class CallGraph {
   }
 
   /** Returns a method with the settings that may decide whether it runs, and how. */
-  ChangedMethod describe(MethodName method) {
+  ChangedMethod describe(MethodName method, boolean isNew) {
     Set<String> read = reads(method, new HashSet<>());
     Set<String> before = switchesBefore(method.owner);
     read.addAll(before);
@@ -140,6 +140,7 @@ final class CallGraph {
     return new ChangedMethod(
         method.owner,
         method.name,
+        isNew,
         before,
         read,
         Sets.difference(Sets.union(near, selectors(method)), read),

@@ -7,6 +7,8 @@ import java.util.Set;
  * A method in which a build differs from its baseline. Overloads count as one. Immutable.
  *
  * @param owner the internal name of its class, such as {@code org/apache/rocketmq/store/CommitLog}
+ * @param isNew whether the baseline has no method of this name. It could not take a fault inside
+ *     the method, so such faults aim at the callers, which have changed too
  * @param guards the switches behind which its class is used
  * @param read the settings that it reads, and its guards
  * @param near the settings that only its direct callers and its callees read, or that select a
@@ -16,6 +18,7 @@ import java.util.Set;
 public record ChangedMethod(
     String owner,
     String name,
+    boolean isNew,
     Set<String> guards,
     Set<String> read,
     Set<String> near,

@@ -53,7 +53,7 @@ public record CodeChanges(List<ChangedMethod> methods) {
     CallGraph graph = new CallGraph(build);
     return new CodeChanges(
         changed.stream()
-            .map(graph::describe)
+            .map(method -> graph.describe(method, !has(baseline, method)))
             .filter(
                 method ->
                     !BuildSettings.isConfiguration(method.owner()) || !method.read().isEmpty())
@@ -63,7 +63,8 @@ public record CodeChanges(List<ChangedMethod> methods) {
   /** Returns the changed method that has a place; empty if its method has not changed. */
   public Optional<ChangedMethod> methodOf(CodePlace place) {
     var wanted =
-        new ChangedMethod(place.type(), place.method(), Set.of(), Set.of(), Set.of(), List.of());
+        new ChangedMethod(
+            place.type(), place.method(), false, Set.of(), Set.of(), Set.of(), List.of());
     int index = Collections.binarySearch(methods, wanted, BY_NAME);
     return index < 0 ? Optional.empty() : Optional.of(methods.get(index));
   }
@@ -92,6 +93,11 @@ public record CodeChanges(List<ChangedMethod> methods) {
       }
     }
     return changed;
+  }
+
+  private static boolean has(BuildClasses build, MethodName method) {
+    return build.find(method.owner()).map(ClassModel::methods).orElse(List.of()).stream()
+        .anyMatch(one -> name(one).equals(method.name()));
   }
 
   private static String name(MethodModel method) {

@@ -316,7 +316,8 @@ final class FaultDraw {
     for (Attribute attribute : fault.attributes()) {
       if (attribute.name().equals(ClockFault.OFFSET)) {
         drawn.put(attribute.name(), random.pick(CLOCK_JUMPS_MILLIS));
-      } else if (fault instanceof ThreadFault && focus.method().isPresent()) {
+      } else if (fault instanceof ThreadFault
+          && focus.method().filter(one -> !one.isNew()).isPresent()) {
         drawn.put(ThreadFault.WITHIN, focus.method().get().shortName());
       } else if (varied && random.nextBoolean()) {
         value(attribute).ifPresent(value -> drawn.put(attribute.name(), value));

@@ -99,7 +99,8 @@ record Focus(
     int tenth = random.nextInt(10);
     Optional<ChangedMethod> aimed = Optional.of(method);
     // A thread is stopped only in a broker that serves, and never in a class initializer.
-    if (tenth < 3 && !words.contains(LIFECYCLE) && !method.name().equals("<clinit>")) {
+    boolean trappable = !words.contains(LIFECYCLE) && !method.name().equals("<clinit>");
+    if (tenth < 3 && trappable && !method.isNew()) {
       return new Focus(aimed, words, callerWords, FaultAim.IN_METHOD, List.of(), minimal);
     }
     if (tenth < 9 && !faults.isEmpty()) {

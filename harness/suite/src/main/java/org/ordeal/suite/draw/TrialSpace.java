@@ -73,6 +73,9 @@ public final class TrialSpace {
   private final SpaceLimits limits;
   private final boolean walkable;
 
+  /** The build and its baseline. Nothing could be said of a trial that one of them refuses. */
+  private final List<SystemUnderTest> builds;
+
   /**
    * The part of the space that the user asks for.
    *
@@ -84,7 +87,7 @@ public final class TrialSpace {
   }
 
   TrialSpace(String system, List<Setting> settings, CodeChanges changes, SpaceLimits limits) {
-    this(system, settings, changes, limits, false);
+    this(system, settings, changes, limits, false, List.of());
   }
 
   private TrialSpace(
@@ -92,25 +95,28 @@ public final class TrialSpace {
       List<Setting> settings,
       CodeChanges changes,
       SpaceLimits limits,
-      boolean walkable) {
+      boolean walkable,
+      List<SystemUnderTest> builds) {
     this.system = system;
     this.settings = List.copyOf(settings);
     this.changes = changes;
     this.limits = limits;
     this.settingDraw = new SettingDraw(settings);
     this.walkable = walkable;
+    this.builds = builds;
   }
 
   /** Returns the space with walks on a store among its trials. */
   TrialSpace withWalks() {
-    return new TrialSpace(system, settings, changes, limits, true);
+    return new TrialSpace(system, settings, changes, limits, true, builds);
   }
 
   /**
    * Reads the space from the classes of a build.
    *
    * @param baseline its difference to the build weights the draw; null for none
-   * @throws ImpossibleException if the simulation cannot run a build
+   * @throws OrdealException if the simulation cannot run a build, or a build lacks a topology of
+   *     the limits
    */
   public static TrialSpace of(
       String system,
@@ -121,8 +127,23 @@ public final class TrialSpace {
     BuildClasses old = baseline == null ? classes : BuildClasses.of(baseline);
     var space =
         new TrialSpace(
-            system, BuildSettings.of(classes), CodeChanges.between(classes, old), limits);
-    return classes.canBeWalkedLike(old) ? space.withWalks() : space;
+            system,
+            BuildSettings.of(classes),
+            CodeChanges.between(classes, old),
+            limits,
+            classes.canBeWalkedLike(old),
+            baseline == null ? List.of(build) : List.of(build, baseline));
+    for (Topology asked : limits.topologies) {
+      Servers cluster = Servers.of(asked, Flush.ASYNC).withRuntime(Servers.SIMULATION);
+      space.check(RunSpec.of("durability").withSystem(system).withCluster(cluster));
+    }
+    return space;
+  }
+
+  /** Throws an {@link OrdealException} unless each build can make a run. */
+  private void check(RunSpec run) {
+    RunPlan plan = Testbed.plan(run);
+    builds.forEach(plan::check);
   }
 
   /** Returns the settings that a trial may set, by name. */
@@ -233,8 +254,8 @@ public final class TrialSpace {
       properties.computeIfPresent(QUEUE_FILES, (key, _) -> smallestStore(plan.traits()).get(key));
       properties.putAll(limits.properties);
       run = withProperties(run, properties);
-      var _ = Testbed.plan(run);
     }
+    check(run);
     return run;
   }
 
@@ -316,7 +337,7 @@ public final class TrialSpace {
             .withRate(rate(script, random.split("rate")));
     tinyFiles(Testbed.plan(run), random.split("files")).forEach(properties::putIfAbsent);
     RunSpec whole = withProperties(run, properties);
-    var _ = Testbed.plan(whole);
+    check(whole);
     return whole;
   }
 

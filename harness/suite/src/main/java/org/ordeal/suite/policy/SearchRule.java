@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.gate.Quota.Minimums;
+import org.ordeal.gate.TryResult;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
@@ -24,6 +25,7 @@ import org.ordeal.suite.policy.PlannedRule.PlannedTries;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.RunScenario;
 import org.ordeal.suite.trial.Scenario;
+import org.ordeal.suite.trial.SearchScenario;
 
 /**
  * Trials that a search draws. Each is a kind of its own, so the gate compares its symptoms with the
@@ -55,6 +57,21 @@ public record SearchRule(Scope scope, int trials, Optional<Long> seed) implement
       (trial instanceof DrawnWalk ? walks : runs).add(trial);
     }
     return Stream.concat(runs.stream(), walks.stream().limit(trials)).toList();
+  }
+
+  /** Returns why the tries of the rule's clusters prove nothing; empty if enough were judged. */
+  public Optional<String> shortfall(List<TryResult> runs) {
+    long judged =
+        runs.stream()
+            .filter(SearchScenario::isJudged)
+            .map(one -> one.id().kind())
+            .distinct()
+            .count();
+    return SearchScenario.areEnough(judged, trials)
+        ? Optional.empty()
+        : Optional.of(
+            "Only %d of the %d drawn clusters ran until their messages were judged."
+                .formatted(judged, trials));
   }
 
   @Override

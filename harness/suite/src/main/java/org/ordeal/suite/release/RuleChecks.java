@@ -32,8 +32,10 @@ import org.ordeal.suite.policy.PlannedRule;
 import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.policy.RuleCheck;
 import org.ordeal.suite.policy.ScenarioRule;
+import org.ordeal.suite.policy.SearchRule;
 import org.ordeal.suite.trial.JudgedRun;
 import org.ordeal.suite.trial.RunScenario;
+import org.ordeal.suite.trial.SearchScenario;
 
 /** Applies the keys that limit figures, and the policy's list of notes. Not thread-safe. */
 final class RuleChecks {
@@ -117,6 +119,14 @@ final class RuleChecks {
                 "The settings permit a loss, but the faults were too weak to show it (%d lost, %d required)."
                     .formatted(lost, scenario.lost())));
       }
+    }
+    if (planned.rule() instanceof SearchRule search && complete) {
+      search
+          .shortfall(
+              own.stream()
+                  .filter(one -> gate.plan.scenario(one.id().kind()) instanceof SearchScenario)
+                  .toList())
+          .ifPresent(why -> checks.add(new RuleCheck("trials", Standing.UNDECIDED, why)));
     }
     if (planned.rule() instanceof GuaranteeRule rule && !own.isEmpty()) {
       if (!rule.limits().isEmpty()) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +23,7 @@ import org.ordeal.cluster.systems.ChangedLines;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.ExecutedCode;
 import org.ordeal.cluster.systems.LineCoverage;
-import org.ordeal.explore.WalkResult;
-import org.ordeal.explore.walk.StoreWalk;
-import org.ordeal.explore.walk.WalkOutcome.WalkFailed;
 import org.ordeal.gate.Attribution;
-import org.ordeal.gate.Harm;
-import org.ordeal.gate.Occurrence;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryResult;
 import org.ordeal.model.failure.OrdealException;
@@ -44,7 +39,6 @@ import org.ordeal.suite.draw.DrawnTrial;
 import org.ordeal.suite.draw.DrawnTrial.DrawnRun;
 import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.TrialSpace;
-import org.ordeal.suite.release.DefectLabels;
 import org.ordeal.suite.search.CodeReach.Choice;
 import org.ordeal.suite.search.CodeReach.Parent;
 import org.ordeal.suite.search.SearchProgress.SearchEffort;
@@ -55,16 +49,14 @@ import org.ordeal.suite.search.TrialComparison.TrialTries;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.JudgedRun;
 import org.ordeal.suite.trial.JudgedRuns;
-import org.ordeal.suite.trial.Scenario;
 import org.ordeal.suite.trial.Scenario.TryOrder;
+import org.ordeal.suite.trial.SearchScenario;
 
 /**
  * One call of a search: it gives drawn and varied trials to the executor, has their symptoms
  * compared with the baseline, and spends up to half of its time on shrinking. Thread-safe.
  */
 public final class BugSearch implements AutoCloseable {
-  private static final Set<Harm> REPORTED = EnumSet.of(Harm.PLAIN_LOSS, Harm.VIOLATION, Harm.GAP);
-
   /** Is told of the progress, by the threads of the trials. */
   public interface SearchListener {
     /** Takes the state after each trial, with the rows that are new in it. */
@@ -113,7 +105,7 @@ public final class BugSearch implements AutoCloseable {
         baseline == null ? null : new TrialComparison(request.build(), baseline, store);
     try {
       Documents.save(store.directory().resolve(SearchSubject.FILE), subject);
-      this.state = store.load(SearchProgress.before(changedLines));
+      this.state = store.load(request.build(), SearchProgress.before(changedLines));
     } catch (RuntimeException unreadable) {
       store.close();
       throw unreadable;
@@ -182,7 +174,7 @@ public final class BugSearch implements AutoCloseable {
     var _ = new Campaign<Boolean>(testbed).run(_ -> jobs(budget, lastQuarter, listener));
     testbed.stopIfAsked();
     synchronized (this) {
-      if (state.numbers().begun().isEmpty() && state.effort().acknowledged() > 0) {
+      if (state.numbers().begun().isEmpty() && state.effort().hasJudgedEnough()) {
         Documents.save(directory().resolve(SearchSubject.FILE), subject.asFinished());
       }
     }
@@ -232,15 +224,20 @@ public final class BugSearch implements AutoCloseable {
       throws InterruptedException {
     Stopwatch watch = Stopwatch.createStarted();
     DrawnTrial drawn = begin(number);
-    TryResult result = store.make(request.build(), drawn.scenario(), 0);
+    // A race need not recur, so the try of an earlier call stands.
+    Optional<TryResult> earlier = store.recall(request.build(), drawn.scenario(), 0);
+    TryResult result =
+        earlier.filter(store::hasRun).isPresent()
+            ? earlier.get()
+            : store.make(request.build(), drawn.scenario(), 0);
     var made = new MadeTrial(number, drawn, result, watch.stop());
     earnForWaitingTrials(watch.elapsed());
-    List<Symptom> shown = reported(result).stream().map(Occurrence::symptom).toList();
-    if (comparison == null || shown.isEmpty()) {
-      finish(made, symptoms(number, drawn, result, _ -> null), listener);
+    TrialSymptoms symptoms = symptoms(number, drawn);
+    if (comparison == null || TrialSymptoms.reported(result).isEmpty()) {
+      finish(made, List.of(result), symptoms.of(result, _ -> null), listener);
       return true;
     }
-    TrialTries tries = comparison.begin(number, upToFailure(drawn, result), result, shown);
+    TrialTries tries = comparison.begin(number, symptoms.upToFailure(result), result);
     return compare(new ComparedTrial(made, tries), budget, listener);
   }
 
@@ -261,14 +258,17 @@ public final class BugSearch implements AutoCloseable {
     return compare(trial, budget, listener);
   }
 
-  /** Makes tries for as long as a regression is likely. Then the trial is done, or waits. */
+  /**
+   * Makes tries for as long as a regression is likely. Then the trial is done, or waits. The first
+   * try of the baseline settles most symptoms, so it is made even after the deadline.
+   */
   private boolean compare(ComparedTrial trial, SearchBudget budget, SearchListener listener)
       throws InterruptedException {
-    while (trial.tries.isUrgent() && budget.hasTime()) {
+    while (trial.tries.isUrgent() && (budget.hasTime() || trial.tries.lacksBaseline())) {
       earnForWaitingTrials(advance(trial));
     }
     if (trial.tries.isFinished()) {
-      finish(trial.made, answered(trial), listener);
+      finish(trial.made, trial.tries.witnesses(), answered(trial), listener);
       return true;
     }
     synchronized (this) {
@@ -290,15 +290,22 @@ public final class BugSearch implements AutoCloseable {
   }
 
   private Map<SymptomKey, SymptomWitness> answered(ComparedTrial trial) {
-    MadeTrial made = trial.made;
-    Map<SymptomKey, SymptomWitness> symptoms =
-        symptoms(made.number, made.drawn, made.result, trial.tries.answers()::get);
+    TrialSymptoms reader = symptoms(trial.made.number, trial.made.drawn);
+    Map<Symptom, Attribution> unread = new HashMap<>(trial.tries.answers());
+    Map<SymptomKey, SymptomWitness> symptoms = new LinkedHashMap<>();
+    for (TryResult witness : trial.tries.witnesses()) {
+      symptoms.putAll(reader.of(witness, unread::remove));
+    }
     symptoms.keySet().removeIf(key -> key.attribution() == null);
     return symptoms;
   }
 
+  /** Ends a trial, and deletes those of its runs that no row needs. */
   private void finish(
-      MadeTrial made, Map<SymptomKey, SymptomWitness> symptoms, SearchListener listener) {
+      MadeTrial made,
+      List<TryResult> runs,
+      Map<SymptomKey, SymptomWitness> symptoms,
+      SearchListener listener) {
     int number = made.number;
     DrawnTrial drawn = made.drawn;
     TryResult result = made.result;
@@ -307,8 +314,7 @@ public final class BugSearch implements AutoCloseable {
     Set<CodePlace> changed = passed.stream().filter(trials::isChanged).collect(Collectors.toSet());
     int walks = drawn instanceof DrawnWalk ? 1 : 0;
     long faults = result.faults().size() - 1L;
-    // A search in which only walks have worked has tested no broker.
-    long acknowledged = drawn instanceof DrawnWalk ? 0 : result.faults().getFirst().acknowledged();
+    int judged = drawn instanceof DrawnRun && SearchScenario.isJudged(result) ? 1 : 0;
     synchronized (this) {
       List<SymptomKey> fresh =
           symptoms.keySet().stream().filter(key -> state.row(key).isEmpty()).toList();
@@ -325,11 +331,9 @@ public final class BugSearch implements AutoCloseable {
           state
               .done(number, request.shard(), drawn, passed)
               .with(reach)
-              .plus(
-                  new SearchEffort(
-                      1, walks, faults, acknowledged, made.watch.elapsed().toMillis(), 0))
+              .plus(new SearchEffort(1, walks, judged, faults, made.watch.elapsed().toMillis(), 0))
               .seen(symptoms),
-          result.id().directory());
+          runs.stream().map(run -> run.id().directory()).toList());
       listener.trialEnded(state, fresh.stream().flatMap(key -> state.row(key).stream()).toList());
     }
   }
@@ -358,50 +362,8 @@ public final class BugSearch implements AutoCloseable {
     return drawn;
   }
 
-  private Map<SymptomKey, SymptomWitness> symptoms(
-      int trial,
-      DrawnTrial drawn,
-      TryResult result,
-      Function<Symptom, @Nullable Attribution> answer) {
-    Map<SymptomKey, SymptomWitness> symptoms = new LinkedHashMap<>();
-    String run = result.id().directory();
-    for (Occurrence one : reported(result)) {
-      List<String> known = DefectLabels.of(directory().resolve(run), one);
-      symptoms.put(
-          new SymptomKey(
-              subject(drawn, directory().resolve(run)),
-              one.symptom(),
-              answer.apply(one.symptom()),
-              known),
-          new SymptomWitness(trial, drawn, run, one.example()));
-    }
-    return symptoms;
-  }
-
-  /** Cuts a walk at its failure, which a later failure of the baseline must not hide. */
-  private Scenario upToFailure(DrawnTrial drawn, TryResult result) {
-    return drawn instanceof DrawnWalk(StoreWalk walk)
-            && WalkResult.read(directory().resolve(result.id().directory())).outcome()
-                instanceof WalkFailed failed
-        ? new DrawnWalk(walk.with(walk.steps().subList(0, failed.step()))).scenario()
-        : drawn.scenario();
-  }
-
-  /** All failures of a walk are one symptom to the comparison, but not to the reader. */
-  private static String subject(DrawnTrial drawn, Path result) {
-    return switch (drawn) {
-      case DrawnRun(RunSpec spec) -> spec.cluster().topology().label();
-      case DrawnWalk _ ->
-          WalkResult.read(result).outcome() instanceof WalkFailed failed
-              ? "one store (%s after %s)".formatted(failed.anomaly().id(), failed.action().label())
-              : "one store";
-    };
-  }
-
-  private static List<Occurrence> reported(TryResult result) {
-    return result.occurrences().stream()
-        .filter(one -> REPORTED.contains(one.symptom().harm()))
-        .toList();
+  private TrialSymptoms symptoms(int number, DrawnTrial drawn) {
+    return new TrialSymptoms(directory(), number, drawn);
   }
 
   /**
@@ -437,7 +399,7 @@ public final class BugSearch implements AutoCloseable {
           after = after.with(new SymptomRow(row.key(), row.trials(), row.witness(), true));
         }
       }
-      update(after, witness.directory());
+      update(after, List.of(witness.directory()));
       shrinkJobs++;
     }
     return finished;
@@ -464,7 +426,7 @@ public final class BugSearch implements AutoCloseable {
     synchronized (this) {
       SymptomWitness old = state.row(key).orElseThrow().witness();
       Map<SymptomKey, SymptomWitness> shown =
-          symptoms(old.trial(), smaller, result, _ -> key.attribution());
+          symptoms(old.trial(), smaller).of(result, _ -> key.attribution());
       boolean fails = shown.containsKey(key);
       SearchProgress after = state;
       for (SymptomRow row : fails ? state.rows() : List.<SymptomRow>of()) {
@@ -476,7 +438,7 @@ public final class BugSearch implements AutoCloseable {
       // The same symptom with the label of another defect is no failure of this row.
       store.remember(
           request.build(), fails ? result : TryResult.empty(result.id(), result.state(), ""));
-      update(after, result.id().directory());
+      update(after, List.of(result.id().directory()));
       return fails;
     }
   }
@@ -484,9 +446,9 @@ public final class BugSearch implements AutoCloseable {
   /**
    * Stores a state, and then deletes the runs that it does not need, of these and an older state.
    */
-  private synchronized void update(SearchProgress next, String newRun) {
+  private synchronized void update(SearchProgress next, List<String> newRuns) {
     Set<String> needless = new HashSet<>(state.witnesses());
-    needless.add(newRun);
+    needless.addAll(newRuns);
     needless.removeAll(next.witnesses());
     state = next;
     store.save(next);

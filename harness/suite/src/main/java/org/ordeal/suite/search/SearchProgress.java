@@ -22,6 +22,7 @@ import org.ordeal.suite.Shard;
 import org.ordeal.suite.draw.DrawnTrial;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
 import org.ordeal.suite.search.SymptomRow.SymptomWitness;
+import org.ordeal.suite.trial.SearchScenario;
 
 /**
  * {@code search.json}: all that a search has found, and where it continues. Its size does not grow
@@ -77,18 +78,23 @@ public record SearchProgress(
    * The work of all calls of a search. Times are sums over the tries, which run side by side.
    *
    * @param walks those among the trials
+   * @param judged the trials of clusters that were {@linkplain SearchScenario#isJudged judged}
    * @param faults those that took effect in drawn trials
-   * @param acknowledged messages of drawn runs
    * @param trialMillis of drawn trials and their comparison with the baseline
    */
   public record SearchEffort(
-      int trials, int walks, long faults, long acknowledged, long trialMillis, long shrinkMillis) {
+      int trials, int walks, int judged, long faults, long trialMillis, long shrinkMillis) {
+    /** Walks do not count: they test no broker. */
+    public boolean hasJudgedEnough() {
+      return SearchScenario.areEnough(judged, trials - walks);
+    }
+
     SearchEffort plus(SearchEffort more) {
       return new SearchEffort(
           trials + more.trials,
           walks + more.walks,
+          judged + more.judged,
           faults + more.faults,
-          acknowledged + more.acknowledged,
           trialMillis + more.trialMillis,
           shrinkMillis + more.shrinkMillis);
     }
@@ -111,14 +117,14 @@ public record SearchProgress(
   }
 
   /**
-   * A search that has judged no message proves nothing. Nor does one with a trial that is only
-   * begun: an earlier call may have seen its symptom.
+   * A search that has judged too few clusters proves nothing. Nor does one with a trial that is
+   * only begun: an earlier call may have seen its symptom.
    */
   public Verdict verdict() {
     Set<Verdict> all = rows.stream().map(SymptomRow::verdict).collect(Collectors.toSet());
     return Verdict.of(
         all.contains(Verdict.FAIL),
-        all.contains(Verdict.UNKNOWN) || effort.acknowledged == 0 || !numbers.begun().isEmpty());
+        all.contains(Verdict.UNKNOWN) || !effort.hasJudgedEnough() || !numbers.begun().isEmpty());
   }
 
   Optional<SymptomRow> row(SymptomKey key) {

@@ -77,20 +77,31 @@ final class SearchStore implements AutoCloseable {
     return ledger.directory();
   }
 
-  /** Reads the state, or stores the first one. Deletes the runs that a killed call has left. */
-  SearchProgress load(SearchProgress first) {
+  /**
+   * Reads the state, or stores the first one. Deletes the runs that a killed call has left, but not
+   * those of begun trials: their symptoms are still to be compared.
+   */
+  SearchProgress load(BuildName build, SearchProgress first) {
     Path file = directory().resolve(ResultScan.SEARCH);
     SearchProgress state = Files.exists(file) ? Documents.read(file, SearchProgress.class) : first;
     save(state);
     if (Files.exists(ledger.file())) {
       Set<Path> kept = state.witnesses().stream().map(this::folderOf).collect(Collectors.toSet());
+      Set<String> begun =
+          state.numbers().begun().values().stream()
+              .map(trial -> trial.scenario().id())
+              .collect(Collectors.toSet());
       for (TryEntry entry : ledger.read().entries()) {
         if (entry.end() != null) {
           earlier.put(
               new TryKey(entry.build(), entry.id().kind(), entry.id().number()),
               entry.end().result());
         }
-        if (!kept.contains(folderOf(entry.folder()))) {
+        boolean awaited =
+            entry.end() != null
+                && entry.build().equals(build.digest())
+                && begun.contains(entry.id().kind());
+        if (!awaited && !kept.contains(folderOf(entry.folder()))) {
           discard(entry.folder());
         }
       }
@@ -105,6 +116,11 @@ final class SearchStore implements AutoCloseable {
   /** Returns the result of a try that was made before; its run may be gone. */
   Optional<TryResult> recall(BuildName build, Scenario scenario, int number) {
     return Optional.ofNullable(earlier.get(new TryKey(build.digest(), scenario.id(), number)));
+  }
+
+  /** Returns whether the run of a try has not been deleted. */
+  boolean hasRun(TryResult result) {
+    return Files.isDirectory(directory().resolve(result.id().directory()));
   }
 
   /** Lets {@link #recall} find a try of this call too. */

@@ -1,15 +1,17 @@
 package org.ordeal.suite.search;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.BuildComparison;
+import org.ordeal.gate.Occurrence;
 import org.ordeal.gate.Samples;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -46,12 +48,12 @@ final class TrialComparison {
    *
    * @param number of the trial; it shares the budget of false alarms with all trials before it
    */
-  TrialTries begin(int number, Scenario scenario, TryResult first, Collection<Symptom> symptoms) {
-    var ofTrial = new BuildComparison((number + 1) * symptoms.size(), scenario.repetition());
-    var tries = new TrialTries(scenario, first);
-    List<TryResult> known = List.copyOf(precedents.values());
-    for (Symptom symptom : symptoms) {
-      tries.open.put(symptom, ofTrial.knowing(symptom, scenario.cluster(), known));
+  TrialTries begin(int number, Scenario scenario, TryResult first) {
+    var tries = new TrialTries(number, scenario);
+    tries.take(first);
+    // An earlier call may have seen a symptom in a try that this one would not need.
+    for (var next = tries.recallOwn(); next.isPresent(); next = tries.recallOwn()) {
+      tries.take(next.get());
     }
     tries.decide();
     return tries;
@@ -59,17 +61,29 @@ final class TrialComparison {
 
   /** The repetitions of one trial with other seeds, on both builds. For one thread at a time. */
   final class TrialTries {
+    private final int number;
     private final Scenario scenario;
     private final List<TryResult> own = new ArrayList<>();
     private final List<TryResult> earlier = new ArrayList<>();
+    private final List<TryResult> witnesses = new ArrayList<>();
+    private final Set<Symptom> shown = new HashSet<>();
     private final Map<Symptom, Attribution> answers = new LinkedHashMap<>();
 
     /** The symptoms that get further tries. */
     private final Map<Symptom, BuildComparison> open = new LinkedHashMap<>();
 
-    private TrialTries(Scenario scenario, TryResult first) {
+    private TrialTries(int number, Scenario scenario) {
+      this.number = number;
       this.scenario = scenario;
-      own.add(first);
+    }
+
+    /** Returns the tries of the build that were the first to show some symptom. Their runs stay. */
+    List<TryResult> witnesses() {
+      return List.copyOf(witnesses);
+    }
+
+    boolean lacksBaseline() {
+      return earlier.isEmpty();
     }
 
     /** Returns the answers so far. After a regression it lacks the symptoms that had none. */
@@ -96,15 +110,47 @@ final class TrialComparison {
       BuildComparison comparison = Objects.requireNonNull(open.get(symptom));
       if ((own.size() == 1 && earlier.size() >= TRIES_BEFORE_A_REPETITION)
           || comparison.nextTurn(ofBuild(symptom), ofBaseline(symptom)) == BuildRole.CANDIDATE) {
-        own.add(sample(build, own.size()));
+        Optional<TryResult> known = recallOwn();
+        take(known.isPresent() ? known.get() : store.make(build, scenario, own.size()));
       } else {
-        TryResult made = sample(baseline, earlier.size());
+        TryResult made = sampleOfBaseline();
         earlier.add(made);
         made.occurrences()
             .forEach(
                 one -> precedents.putIfAbsent(List.of(scenario.cluster(), one.symptom()), made));
       }
       decide();
+    }
+
+    /** Takes a try of the build. A symptom that no try before it had is compared too. */
+    private void take(TryResult result) {
+      List<Symptom> news = newIn(result);
+      own.add(result);
+      shown.addAll(news);
+      var comparison = new BuildComparison((number + 1) * shown.size(), scenario.repetition());
+      List<TryResult> known = List.copyOf(precedents.values());
+      news.forEach(one -> open.put(one, comparison.knowing(one, scenario.cluster(), known)));
+      if (news.isEmpty()) {
+        store.discard(result.id().directory());
+      } else {
+        witnesses.add(result);
+      }
+    }
+
+    private List<Symptom> newIn(TryResult result) {
+      return TrialSymptoms.reported(result).stream()
+          .map(Occurrence::symptom)
+          .filter(symptom -> !shown.contains(symptom))
+          .toList();
+    }
+
+    /**
+     * Returns the next try of the build from an earlier call, unless its run is needed and gone.
+     */
+    private Optional<TryResult> recallOwn() {
+      return store
+          .recall(build, scenario, own.size())
+          .filter(result -> newIn(result).isEmpty() || store.hasRun(result));
     }
 
     private void decide() {
@@ -138,12 +184,12 @@ final class TrialComparison {
       return Samples.ofBaseline(earlier, own, symptom);
     }
 
-    private TryResult sample(BuildName of, int number) throws InterruptedException {
-      Optional<TryResult> known = store.recall(of, scenario, number);
+    private TryResult sampleOfBaseline() throws InterruptedException {
+      Optional<TryResult> known = store.recall(baseline, scenario, earlier.size());
       if (known.isPresent()) {
         return known.get();
       }
-      TryResult result = store.make(of, scenario, number);
+      TryResult result = store.make(baseline, scenario, earlier.size());
       store.discard(result.id().directory());
       return result;
     }

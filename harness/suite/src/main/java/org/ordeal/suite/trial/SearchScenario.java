@@ -36,6 +36,8 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
  * whether that is news.
  */
 public record SearchScenario(RunScenario run) implements Scenario {
+  private static final int JUDGED_ONE_IN = 3;
+
   public static SearchScenario of(RunSpec spec) {
     return new SearchScenario(RunScenario.given(spec));
   }
@@ -109,19 +111,38 @@ public record SearchScenario(RunScenario run) implements Scenario {
     if (plain.state() == TryState.ABORTED) {
       occurrences.add(unjudged(Symptom.BROKE_OFF, plain.problem()));
     }
-    if (plain.state() == TryState.SPOILED && occurrences.isEmpty()) {
-      results.inconclusive().stream()
-          .filter(gap -> RunReading.BLINDING.contains(gap.kind()))
-          .findFirst()
-          .ifPresent(gap -> occurrences.add(unjudged(gap.kind().label(), gap.message())));
+    Optional<InconclusiveReason> blinding =
+        results.inconclusive().stream()
+            .filter(gap -> RunReading.BLINDING.contains(gap.kind()))
+            .findFirst();
+    if (plain.state() == TryState.SPOILED && results.unrecovered().isEmpty()) {
+      blinding
+          .map(gap -> unjudged(gap.kind().label(), gap.message()))
+          .filter(gap -> plain.amount(gap.symptom()) == 0)
+          .ifPresent(occurrences::add);
     }
+    boolean judged =
+        plain.state() != TryState.ABORTED && blinding.isEmpty() && results.unrecovered().isEmpty();
+    long acknowledged = judged ? results.messages().acknowledged() : 0;
     List<FaultTrials> trials = new ArrayList<>();
-    trials.add(
-        FaultTrials.of(RunScenario.ANY_FAULT, results.messages().acknowledged(), Optional.empty()));
+    trials.add(FaultTrials.of(RunScenario.ANY_FAULT, acknowledged, Optional.empty()));
     results.faults().stream()
         .filter(FaultRecord::tookEffect)
         .forEach(fault -> trials.add(FaultTrials.of(fault.fault(), 0, Optional.empty())));
     return new TryResult(id, TryState.COMPLETE, "", plain.history(), trials, occurrences);
+  }
+
+  /** Returns whether a try has acknowledged messages, and could then tell the fate of each. */
+  public static boolean isJudged(TryResult result) {
+    return result.trialsOf(RunScenario.ANY_FAULT).anyMatch(whole -> whole.acknowledged() > 0);
+  }
+
+  /**
+   * Returns whether so many judged trials prove anything. A baseline that breaks down alike excuses
+   * the others, but they have tested nothing.
+   */
+  public static boolean areEnough(long judged, long trials) {
+    return judged > 0 && JUDGED_ONE_IN * judged >= trials;
   }
 
   private static Occurrence unjudged(String anomaly, String reason) {

@@ -58,6 +58,7 @@ class TrialSpaceTest {
             new ChangedMethod(
                 "org/apache/rocketmq/" + owner,
                 "run",
+                false,
                 Set.of(),
                 Set.of(read),
                 Set.of(),
@@ -100,13 +101,17 @@ class TrialSpaceTest {
             new ChangedMethod(
                 "org/apache/rocketmq/store/CommitLog",
                 "recover",
+                false,
                 Set.of("guardSwitch"),
                 Set.of("newSwitch", "storeType", "guardSwitch"),
                 Set.of("nearSwitch"),
                 List.of(
                     "org/apache/rocketmq/store/CommitLog.load",
                     "org/apache/rocketmq/store/Timer.start")))
-        .noneMatch(one -> one.name().contains("flush"));
+        .noneMatch(one -> one.name().contains("flush"))
+        .filteredOn(ChangedMethod::isNew)
+        .isNotEmpty()
+        .allMatch(one -> one.name().startsWith("lambda$recover"));
     assertThat(CodeChanges.between(baseline, baseline)).isEqualTo(CodeChanges.NONE);
     assertThat(
             new TrialSpace(APACHE, BuildSettings.of(fork), changes, SpaceLimits.NONE)
@@ -296,11 +301,22 @@ class TrialSpaceTest {
   })
   void shouldTakeTheFeatureOfACallerUnlessTheMethodHasItsOwn(
       String owner, String caller, String feature, int least) {
-    var method = new ChangedMethod(owner, "run", Set.of(), Set.of(), Set.of(), List.of(caller));
+    var method =
+        new ChangedMethod(owner, "run", false, Set.of(), Set.of(), Set.of(), List.of(caller));
 
     assertThat(draw(space(new CodeChanges(List.of(method))), 24))
         .filteredOn(run -> String.valueOf(run.load().shape().features()).contains(feature))
         .hasSizeGreaterThanOrEqualTo(least);
+  }
+
+  /** The baseline would escape such a fault, and its own defects would look like regressions. */
+  @Test
+  void shouldAimNoFaultIntoAMethodThatTheBaselineLacks() {
+    var method =
+        new ChangedMethod("broker/Service", "run", true, Set.of(), Set.of(), Set.of(), List.of());
+
+    assertThat(draw(space(new CodeChanges(List.of(method))), 24))
+        .noneMatch(run -> faults(run).anyMatch(fault -> fault.contains("in=Service.run")));
   }
 
   @Test
@@ -362,7 +378,8 @@ class TrialSpaceTest {
   @Test
   void shouldNearlyAlwaysSetTheOnlySwitchBehindWhichAClassIsUsed() {
     Set<String> guard = Set.of("writeWithoutMmap");
-    var method = new ChangedMethod("broker/Service", "run", guard, guard, Set.of(), List.of());
+    var method =
+        new ChangedMethod("broker/Service", "run", false, guard, guard, Set.of(), List.of());
 
     assertThat(setting(draw(space(new CodeChanges(List.of(method))), 24), "writeWithoutMmap"))
         .isGreaterThan(13);
@@ -370,7 +387,8 @@ class TrialSpaceTest {
 
   @Test
   void shouldRestartForAChangedRecoveryInsteadOfWaitingForAThreadInIt() {
-    var method = new ChangedMethod("store/Log", "recover", Set.of(), Set.of(), Set.of(), List.of());
+    var method =
+        new ChangedMethod("store/Log", "recover", false, Set.of(), Set.of(), Set.of(), List.of());
     List<RunSpec> trials = draw(space(new CodeChanges(List.of(method))), 30);
 
     assertThat(trials)

@@ -2,6 +2,7 @@ package org.ordeal.suite.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.CodePlace;
 import org.ordeal.cluster.systems.ExecutedCode;
@@ -112,6 +115,8 @@ class BugSearchTest {
   private Symptom shown = LOST;
   private ToIntFunction<RunSpec> size = _ -> 1;
   private List<Occurrence> besideTheLoss = List.of();
+  private BiPredicate<String, TryId> hasItBeside = (_, id) -> id.number() % 3 == 0;
+  private ToIntFunction<RunSpec> judgedMessages = _ -> 100;
   private @Nullable BuildName baseline;
   private Shard shard = new Shard(1, 1);
   private IntFunction<RunSpec> drawn = BugSearchTest::trial;
@@ -218,12 +223,12 @@ class BugSearchTest {
         "",
         "",
         List.of(
-            FaultTrials.of(RunScenario.ANY_FAULT, 100, Optional.empty()),
+            FaultTrials.of(RunScenario.ANY_FAULT, judgedMessages.applyAsInt(run), Optional.empty()),
             FaultTrials.of("kill", 0, Optional.empty())),
         loses.test(system, run)
             ? Stream.concat(
                     Stream.of(new Occurrence(shown, size.applyAsInt(run), "1 is lost.")),
-                    besideTheLoss.stream().filter(_ -> id.number() % 3 == 0))
+                    besideTheLoss.stream().filter(_ -> hasItBeside.test(system, id)))
                 .toList()
             : List.of());
   }
@@ -308,6 +313,80 @@ class BugSearchTest {
 
     assertThat(answers).containsExactly(Attribution.REGRESSION, Attribution.INHERITED);
     assertThat(keptRuns()).hasSize(2);
+  }
+
+  /** The baseline shows the first symptom in its third try, and the build is repeated before. */
+  @Test
+  void shouldCompareASymptomThatOnlyALaterTryShows() throws Exception {
+    baseline = OLD;
+    shown = NOT_DURABLE;
+    loses = (system, _) -> system.equals(FORK.system()) || triesOfFirstTrial(system) > 2;
+    besideTheLoss = List.of(new Occurrence(LOST, 1, "1 is lost."));
+    hasItBeside = (system, id) -> system.equals(FORK.system()) && id.number() > 0;
+
+    SearchProgress state = search(1, false);
+
+    assertThat(state.verdict()).isEqualTo(Verdict.FAIL);
+    SymptomRow row = state.rows().getFirst();
+    assertThat(row.key().symptom()).isEqualTo(LOST);
+    assertThat(row.witness().drawn()).isEqualTo(new DrawnRun(trial(0).withSeed(3)));
+    assertThat(keptRuns())
+        .hasSize(state.witnesses().size())
+        .anyMatch(run -> run.endsWith(row.witness().directory()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, UNKNOWN", "1, UNKNOWN", "2, PASS"})
+  void shouldNotPassIfMostClustersBreakDownOnBothBuilds(int judged, Verdict verdict)
+      throws Exception {
+    baseline = OLD;
+    shown = new Symptom(RunScenario.ANY_FAULT, Symptom.BROKE_OFF, "", LossPlace.NONE, Harm.GAP);
+    loses = (_, run) -> run.seed() / 1_000 >= judged;
+    judgedMessages = run -> loses.test("", run) ? 0 : 100;
+
+    assertThat(search(6, false).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldGiveATrialOneTryOfTheBaselineAfterTheDeadline() throws Exception {
+    baseline = OLD;
+    jobs = 1;
+    Instant deadline = Instant.now().plusSeconds(3);
+    loses =
+        (_, _) -> {
+          await().forever().until(() -> Instant.now().isAfter(deadline));
+          return true;
+        };
+
+    try (BugSearch search = open()) {
+      search.run(new SearchBudget(deadline, 9, false), (_, _) -> {});
+
+      assertThat(search.state().numbers().begun()).isEmpty();
+      assertThat(made).hasSize(2 * search.state().effort().trials());
+    }
+  }
+
+  @Test
+  void shouldKeepASymptomThatDoesNotRecurAfterAnInterrupt() throws Exception {
+    baseline = OLD;
+    loses =
+        (system, _) -> {
+          if (system.equals(OLD.system())) {
+            throw new IllegalStateException("killed");
+          }
+          return true;
+        };
+    assertThatThrownBy(() -> search(1, false)).hasMessage("killed");
+    loses = (_, _) -> false;
+
+    SearchProgress state = search(1, false);
+
+    assertThat(state.rows())
+        .singleElement()
+        .returns(Attribution.TOO_RARE, row -> row.key().attribution());
+    assertThat(keptRuns())
+        .singleElement()
+        .matches(run -> run.endsWith(state.rows().getFirst().witness().directory()));
   }
 
   private long triesOfFirstTrial(String system) {
@@ -634,8 +713,7 @@ class BugSearchTest {
 
     try (BugSearch idle = open()) {
       idle.run(new SearchBudget(Instant.MIN, 3, false), (_, _) -> {});
-      SearchProgress judged =
-          idle.state().plus(new SearchProgress.SearchEffort(1, 0, 1, 100, 1, 0));
+      SearchProgress judged = idle.state().plus(new SearchProgress.SearchEffort(1, 0, 1, 1, 1, 0));
       assertThat(judged.verdict()).as("with a trial only begun").isEqualTo(Verdict.UNKNOWN);
     }
     drawn = _ -> trial(0); // A later call may vary other parents.

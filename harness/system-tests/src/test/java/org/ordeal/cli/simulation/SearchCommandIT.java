@@ -72,6 +72,21 @@ class SearchCommandIT {
     assertThat(store).isEmptyDirectory();
   }
 
+  @Test
+  void shouldRefuseATopologyThatTheBuildLacksBesideOneThatItHas() {
+    CommandRun run = search("--topology=controller --dry-run");
+
+    assertThat(run.code()).as(run.output()).isNotZero();
+    assertThat(run.output()).contains("controller");
+  }
+
+  @Test
+  void shouldLetNoBuildExcuseItself() {
+    assertThat(search("--baseline=reference --dry-run").output())
+        .contains("excuses no failure")
+        .doesNotContain("differ from the baseline");
+  }
+
   /** The broker stops after a failed sync. An error of a file that it does not need spares it. */
   @ParameterizedTest
   @CsvSource({"'', true", "@path=**/forced@operation=write@count=1, false"})
@@ -87,6 +102,10 @@ class SearchCommandIT {
         .isNotEmpty()
         .allMatch(FaultRecord::tookEffect)
         .allMatch(fault -> fault.seen(FaultRecord.Fact.ENDED).isEmpty() != stops);
+    assertThat(Files.readAllLines(trial.run().history()))
+        .filteredOn(line -> line.contains("\"stage\":\"healed\""))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("ends-process") == stops);
   }
 
   @Test
