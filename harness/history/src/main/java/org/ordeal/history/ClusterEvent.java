@@ -39,9 +39,7 @@ public sealed interface ClusterEvent {
    * One injection of a fault.
    *
    * @param number unique among the faults of a history
-   * @param traits what it can do; a history keeps no wording. If the fault has {@linkplain
-   *     FaultTraits#mayLeaveRunning left all its nodes running}, its healing lacks {@code
-   *     ENDS_PROCESS}
+   * @param traits what it can do; a history keeps no wording
    * @param nodes the nodes that it hits; empty while they are not known
    * @param attributes the settings that were asked for, without defaults
    * @param flushInterval of the brokers, if it is longer than RocketMQ's default
@@ -94,9 +92,20 @@ public sealed interface ClusterEvent {
    * A fault has reached a stage.
    *
    * @param error why the injection or the healing failed
+   * @param spared at the healing of a fault that {@linkplain FaultTraits#mayLeaveRunning may leave
+   *     nodes running}: those whose processes have outlived it
    */
-  record FaultChanged(FaultInfo fault, Stage stage, @Nullable String error)
-      implements ClusterEvent {}
+  record FaultChanged(FaultInfo fault, Stage stage, @Nullable String error, List<String> spared)
+      implements ClusterEvent {
+
+    public FaultChanged {
+      spared = List.copyOf(spared);
+    }
+
+    public FaultChanged(FaultInfo fault, Stage stage, @Nullable String error) {
+      this(fault, stage, error, List.of());
+    }
+  }
 
   /**
    * The harness has read a broker's log files. They hold what earlier readings have added and not

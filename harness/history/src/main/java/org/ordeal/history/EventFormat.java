@@ -150,6 +150,9 @@ public record EventFormat(Operation operation, String source, long line) {
     if (!fault.attributes().isEmpty()) {
       value.put("attributes", new TreeMap<>(fault.attributes()));
     }
+    if (!change.spared().isEmpty()) {
+      value.put("spared", change.spared());
+    }
     if (fault.flushInterval() != null) {
       value.put("flush_interval_ms", fault.flushInterval().toMillis());
     }
@@ -249,7 +252,7 @@ public record EventFormat(Operation operation, String source, long line) {
             names("nodes"),
             map("attributes"),
             number("flush_interval_ms").map(Duration::ofMillis).orElse(null));
-    return new FaultChanged(fault, stage(), operation.error());
+    return new FaultChanged(fault, stage(), operation.error(), names("spared"));
   }
 
   private MessageSet messages(String key) {

@@ -144,13 +144,6 @@ public record FaultTraits(Set<Trait> effects, @JsonInclude(NON_NULL) @Nullable S
     return condition ? new FaultTraits(more, wording) : this;
   }
 
-  /** Returns these traits without an effect, which must not be the only one. */
-  public FaultTraits without(Trait effect) {
-    Set<Trait> fewer = EnumSet.copyOf(effects);
-    fewer.remove(effect);
-    return new FaultTraits(fewer, wording);
-  }
-
   /** Returns whether the fault has at least one of these effects. */
   public boolean has(Trait... any) {
     return Arrays.stream(any).anyMatch(effects::contains);

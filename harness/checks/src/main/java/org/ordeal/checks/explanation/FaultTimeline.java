@@ -344,7 +344,7 @@ public final class FaultTimeline {
 
   private void take(ClusterEvent event, long nanos, long position) {
     if (event instanceof FaultChanged change) {
-      take(change.fault(), change.stage(), nanos, position);
+      takeFault(change, nanos, position);
     } else if (event instanceof RoleChanged change) {
       Replicas group = groups.computeIfAbsent(change.group(), name -> new Replicas());
       byNode.put(change.node(), group);
@@ -361,6 +361,9 @@ public final class FaultTimeline {
       byNode.getOrDefault(reading.node(), new Replicas()).take(reading, position);
     } else if (event instanceof NodeStarted start) {
       started.put(position, start.node());
+      windows.stream()
+          .filter(window -> window.settledAt > position)
+          .forEach(window -> window.spared.remove(start.node()));
     } else if (event instanceof ProcessorsUsed used) {
       used.starved().forEach(one -> starve(one, nanos - used.millis() * 1_000_000, nanos));
     } else if (event instanceof LogsUnread unread) {
@@ -372,8 +375,9 @@ public final class FaultTimeline {
     recovery.take(event, position, nanos);
   }
 
-  private void take(FaultInfo fault, Stage stage, long nanos, long position) {
-
+  private void takeFault(FaultChanged change, long nanos, long position) {
+    FaultInfo fault = change.fault();
+    Stage stage = change.stage();
     if (stage == Stage.BEGINNING) {
       windows.stream()
           .filter(window -> window.settledAt < position)
@@ -395,7 +399,9 @@ public final class FaultTimeline {
       healings.putIfAbsent(fault.number(), nanos);
     } else if (window != null && stage.over()) {
       open.remove(fault.id());
-      window.healed(fault.traits(), position, nanos);
+      window.healedAt = position;
+      window.healedNanos = nanos;
+      window.spared.addAll(change.spared());
       recovery.healed(window);
     }
   }

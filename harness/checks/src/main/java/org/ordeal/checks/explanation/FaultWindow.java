@@ -14,6 +14,7 @@ import static org.ordeal.history.FaultTraits.Trait.SLOWS_NETWORK;
 import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
 import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -63,8 +64,8 @@ final class FaultWindow {
   /** Beginning of the first fault after {@link #settledAt}. */
   long followedAt = Long.MAX_VALUE;
 
-  /** True where its healing says that no process has ended. */
-  private boolean spared;
+  /** The nodes whose processes are known to have outlived it and the recovery from it. */
+  final Set<String> spared = new HashSet<>();
 
   FaultWindow(FaultInfo fault, long beganAt, long beganNanos, long reachesBackTo) {
     this.fault = fault;
@@ -86,13 +87,6 @@ final class FaultWindow {
     if (traits.has(DROPS_UNSYNCED, DAMAGES_FILES, LOSES_DISK)) {
       hitAt = position;
     }
-  }
-
-  /** Takes the end of the fault, with the traits that this event states. */
-  void healed(FaultTraits shown, long position, long nanos) {
-    healedAt = position;
-    healedNanos = nanos;
-    spared = shown.mayLeaveRunning() && !shown.has(ENDS_PROCESS);
   }
 
   /**
@@ -124,7 +118,7 @@ final class FaultWindow {
 
   /** Returns whether it may end the process of a node; see {@link FaultTraits#mayLeaveRunning}. */
   boolean ends(String node) {
-    return !spared
+    return !spared.contains(node)
         && (traits.has(ENDS_PROCESS, UNKNOWN) || traits.destroys())
         && (nodes.isEmpty() || nodes.contains(node));
   }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent.NodeStarted;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -189,6 +190,12 @@ public final class LogHistory {
             null,
             null));
     time += 1_000_000;
+    return this;
+  }
+
+  /** The harness starts a node that has ended by itself. */
+  LogHistory started(String node) {
+    operations.add(new NodeStarted(node, null).at(operations.size(), time));
     return this;
   }
 

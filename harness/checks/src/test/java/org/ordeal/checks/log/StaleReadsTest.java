@@ -2,6 +2,7 @@ package org.ordeal.checks.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,35 +13,39 @@ import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 
 class StaleReadsTest {
 
-  private static Map<String, Object> event(String stage, List<String> traits) {
-    return Map.of(
-        "stage", stage, "number", 0L, "target", "leader", "nodes", List.of("n0"), "traits", traits);
+  private static Map<String, Object> event(String stage, String trait, List<String> spared) {
+    Map<String, Object> value =
+        new HashMap<>(Map.of("stage", stage, "number", 0L, "target", "all", "spared", spared));
+    value.putAll(Map.of("nodes", List.of("n0", "n1"), "traits", List.of(trait, "ends-process")));
+    return value;
   }
 
-  /** A broker that has served a message denies it, under a fault that may have ended it. */
+  /** The broker n0 has served a message, and denies it under a fault that may have ended it. */
   @ParameterizedTest
   @CsvSource({
-    "fails-thread, true",
-    "fails-thread, false",
-    "spares-working-nodes, true",
-    "spares-working-nodes, false"
+    "fails-thread,         n0, false, false",
+    "fails-thread,         n1, false, true",
+    "fails-thread,         n0, true,  true",
+    "spares-working-nodes, n0, false, false",
+    "spares-working-nodes, n1, false, true"
   })
-  void shouldCallAnAnswerMerelyStaleOnlyIfTheProcessHasEnded(String trait, boolean ended) {
-    List<String> declared = List.of(trait, "ends-process");
+  void shouldCallAnAnswerMerelyStaleOnlyIfTheProcessHasEnded(
+      String trait, String spared, boolean endsInTheRecovery, boolean merelyStale) {
     LogHistory history =
         new LogHistory()
             .sentTo("n0", "a", 0)
             .read(0, "a")
             .sentTo("n0", "b", 1)
-            .nemesis(OperationType.INVOKE, "error", event("inject", declared))
+            .nemesis(OperationType.INVOKE, "error", event("inject", trait, List.of()))
             .read(0, null)
-            .nemesis(
-                OperationType.INFO, "error", event("healed", ended ? declared : List.of(trait)))
-            .finalRead("n0", "a", "b");
+            .nemesis(OperationType.INFO, "error", event("healed", trait, List.of(spared)));
+    if (endsInTheRecovery) {
+      history.started("n0");
+    }
 
-    assertThat(history.log().anomalies())
+    assertThat(history.finalRead("n0", "a", "b").log().anomalies())
         .singleElement()
         .matches(one -> one.kind() == AnomalyKind.STALE_READ)
-        .matches(one -> (one.details().observed() == ObservedState.STALE) == ended);
+        .matches(one -> (one.details().observed() == ObservedState.STALE) == merelyStale);
   }
 }

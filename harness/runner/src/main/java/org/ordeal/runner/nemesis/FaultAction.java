@@ -28,7 +28,6 @@ import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
-import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
@@ -86,8 +85,8 @@ public final class FaultAction {
   /** A declared effect that processes or disks contradict. */
   private volatile @Nullable String unshown;
 
-  /** True where it may end processes, and those of all its nodes have outlived it. */
-  private volatile boolean spared;
+  /** Once it is healed: the nodes that it may have ended, and has not. */
+  volatile List<String> spared = List.of();
 
   public FaultAction(int number, Schedule.Entry entry, long seed) {
     this.number = number;
@@ -137,23 +136,18 @@ public final class FaultAction {
         (claim, then) -> {
           Map<String, Long> now = lives(environment, claim);
           Collection<String> hit = nodes().isEmpty() ? then.keySet() : nodes();
-          boolean unchanged =
-              !hit.isEmpty()
-                  && hit.stream()
-                      .allMatch(
-                          node -> then.containsKey(node) && then.get(node).equals(now.get(node)));
-          if (unchanged && claim == ENDS_PROCESS && entry.traits().mayLeaveRunning()) {
-            spared = true;
-          } else if (unchanged) {
+          List<String> unchanged =
+              hit.stream()
+                  .filter(node -> then.containsKey(node) && then.get(node).equals(now.get(node)))
+                  .sorted()
+                  .toList();
+          if (claim == ENDS_PROCESS && entry.traits().mayLeaveRunning()) {
+            spared = unchanged;
+          } else if (!hit.isEmpty() && unchanged.size() == hit.size()) {
             unshown =
                 "It declares %s, and its nodes show nothing of that.".formatted(claim.label());
           }
         });
-  }
-
-  /** Returns what it declares, without an end of processes that is known not to have come. */
-  FaultTraits traits() {
-    return spared ? entry.traits().without(ENDS_PROCESS) : entry.traits();
   }
 
   /** Records that the fault is active. */

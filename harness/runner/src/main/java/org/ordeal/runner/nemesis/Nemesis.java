@@ -571,7 +571,7 @@ public final class Nemesis {
   }
 
   private void record(FaultAction action, Stage stage, @Nullable String error) {
-    journal.write(new FaultChanged(described(action), stage, error));
+    journal.write(new FaultChanged(described(action), stage, error, action.spared));
     if (stage == Stage.HEALED) {
       action.expiry(retention).ifPresent(journal::write);
     }
@@ -582,7 +582,7 @@ public final class Nemesis {
     return new FaultInfo(
         entry.fault(),
         action.number,
-        action.traits(),
+        entry.traits(),
         entry.target(),
         action.nodes(),
         entry.attributes(),

@@ -105,7 +105,7 @@ class SearchCommandIT {
     assertThat(Files.readAllLines(trial.run().history()))
         .filteredOn(line -> line.contains("\"stage\":\"healed\""))
         .isNotEmpty()
-        .allMatch(line -> line.contains("ends-process") == stops);
+        .allMatch(line -> line.contains("\"spared\":[\"n0\"]") != stops);
   }
 
   @Test

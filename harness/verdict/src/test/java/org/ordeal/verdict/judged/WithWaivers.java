@@ -60,7 +60,7 @@ public record WithWaivers(HistoryCheck inner, RunSpec run) implements HistoryChe
   public static Waivers waivers(RunSpec run, History history, boolean tookEffect) {
     List<FaultRecord> faults = new ArrayList<>();
     for (var op : history.events()) {
-      if (op.event() instanceof FaultChanged(FaultInfo one, Stage stage, _)
+      if (op.event() instanceof FaultChanged(FaultInfo one, Stage stage, _, _)
           && stage == Stage.BEGINNING) {
         faults.add(
             new FaultRecord(
