@@ -28,6 +28,11 @@ public interface SystemUnderTest {
   /** Returns why it cannot be run in this way, as a sentence; empty where it can. */
   Optional<String> refusal(ClusterSpec spec);
 
+  /** Returns whether a property switches on a feature that it lacks, and so is refused. */
+  default boolean lacksSwitch(Map.Entry<String, String> property) {
+    return false;
+  }
+
   /** Returns the ports that a server of such a cluster listens on; clients dial the first. */
   List<Port> ports(ClusterSpec spec, PlannedNode node);
 

@@ -220,8 +220,9 @@ public final class SearchCommand extends Subcommand {
   private int inPods(SearchRequest request, TrialSpace space, Console console) {
     Path folder = store.directory("search").resolve("shards");
     List<String> systems =
-        Stream.concat(Stream.of(request.build()), Stream.ofNullable(request.baseline()))
-            .map(BuildName::system)
+        Stream.concat(Stream.of(system), Stream.ofNullable(baseline))
+            .map(SpecFile::systemName)
+            .distinct()
             .toList();
     List<String> arguments = List.of(kubernetes.share(), "--store=" + PodMain.RESULTS);
     return kubernetes.run(

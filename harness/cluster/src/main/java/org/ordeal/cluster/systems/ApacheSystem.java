@@ -133,13 +133,16 @@ record ApacheSystem(
     if (spec.topology() == Topology.DLEDGER && release().startsWith("4.4.")) {
       return Optional.of("%s has no topology dledger: it came with 4.5.0.".formatted(name));
     }
-    // A broker reports any key of its file. Only its classes tell whether a fork has kept a switch.
     return spec.brokerProperties().entrySet().stream()
-        .filter(one -> Profile.isSwitch(one) && !jars.isEmpty() && spec.files().isEmpty())
-        .map(Map.Entry::getKey)
-        .filter(key -> !hasField(key))
+        .filter(one -> spec.files().isEmpty() && lacksSwitch(one))
         .findFirst()
-        .map(key -> "%s has no setting %s, and would ignore it.".formatted(name, key));
+        .map(one -> "%s has no setting %s, and would ignore it.".formatted(name, one.getKey()));
+  }
+
+  /** A broker reports any key of its file. Only its classes tell whether a fork has a switch. */
+  @Override
+  public boolean lacksSwitch(Map.Entry<String, String> property) {
+    return Profile.isSwitch(property) && !jars.isEmpty() && !hasField(property.getKey());
   }
 
   private boolean hasField(String key) {

@@ -37,6 +37,11 @@ public interface ForwardingSystem extends SystemUnderTest {
   }
 
   @Override
+  default boolean lacksSwitch(Map.Entry<String, String> property) {
+    return system().lacksSwitch(property);
+  }
+
+  @Override
   default Map<String, String> settings(ClusterSpec spec) {
     return system().settings(spec);
   }

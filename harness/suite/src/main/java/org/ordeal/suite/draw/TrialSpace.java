@@ -39,6 +39,7 @@ import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.DrawnTrial.DrawnRun;
 import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
 import org.ordeal.suite.draw.Focus.FaultAim;
+import org.ordeal.suite.trial.SearchScenario;
 import org.ordeal.workloads.ApplicationWorkload;
 
 /**
@@ -143,7 +144,10 @@ public final class TrialSpace {
   /** Throws an {@link OrdealException} unless each build can make a run. */
   private void check(RunSpec run) {
     RunPlan plan = Testbed.plan(run);
-    builds.forEach(plan::check);
+    builds.stream().limit(1).forEach(plan::check);
+    builds.stream()
+        .skip(1)
+        .forEach(old -> Testbed.plan(SearchScenario.asFarAsKnownTo(old, run)).check(old));
   }
 
   /** Returns the settings that a trial may set, by name. */

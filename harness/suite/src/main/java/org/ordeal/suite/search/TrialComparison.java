@@ -1,13 +1,10 @@
 package org.ordeal.suite.search;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.BuildComparison;
@@ -51,10 +48,7 @@ final class TrialComparison {
   TrialTries begin(int number, Scenario scenario, TryResult first) {
     var tries = new TrialTries(number, scenario);
     tries.take(first);
-    // An earlier call may have seen a symptom in a try that this one would not need.
-    for (var next = tries.recallOwn(); next.isPresent(); next = tries.recallOwn()) {
-      tries.take(next.get());
-    }
+    tries.recall();
     tries.decide();
     return tries;
   }
@@ -66,11 +60,11 @@ final class TrialComparison {
     private final List<TryResult> own = new ArrayList<>();
     private final List<TryResult> earlier = new ArrayList<>();
     private final List<TryResult> witnesses = new ArrayList<>();
-    private final Set<Symptom> shown = new HashSet<>();
+    private final Map<Symptom, BuildComparison> shown = new LinkedHashMap<>();
     private final Map<Symptom, Attribution> answers = new LinkedHashMap<>();
 
     /** The symptoms that get further tries. */
-    private final Map<Symptom, BuildComparison> open = new LinkedHashMap<>();
+    private final List<Symptom> open = new ArrayList<>();
 
     private TrialTries(int number, Scenario scenario) {
       this.number = number;
@@ -97,27 +91,21 @@ final class TrialComparison {
 
     /** Returns whether the build shows some symptom in each try, and the baseline in none. */
     boolean isUrgent() {
-      return open.keySet().stream().anyMatch(this::isLikelyRegression);
+      return open.stream().anyMatch(this::isLikelyRegression);
     }
 
     /** Makes one try. It serves all symptoms. */
     void advance() throws InterruptedException {
       Symptom symptom =
-          open.keySet().stream()
-              .filter(this::isLikelyRegression)
-              .findFirst()
-              .orElseGet(() -> open.keySet().iterator().next());
-      BuildComparison comparison = Objects.requireNonNull(open.get(symptom));
+          open.stream().filter(this::isLikelyRegression).findFirst().orElseGet(open::getFirst);
+      BuildComparison comparison = Objects.requireNonNull(shown.get(symptom));
       if ((own.size() == 1 && earlier.size() >= TRIES_BEFORE_A_REPETITION)
           || comparison.nextTurn(ofBuild(symptom), ofBaseline(symptom)) == BuildRole.CANDIDATE) {
-        Optional<TryResult> known = recallOwn();
-        take(known.isPresent() ? known.get() : store.make(build, scenario, own.size()));
+        take(store.make(build, scenario, own.size()));
       } else {
-        TryResult made = sampleOfBaseline();
-        earlier.add(made);
-        made.occurrences()
-            .forEach(
-                one -> precedents.putIfAbsent(List.of(scenario.cluster(), one.symptom()), made));
+        TryResult made = store.make(baseline, scenario, earlier.size());
+        store.discard(made.id().directory());
+        takeOfBaseline(made);
       }
       decide();
     }
@@ -126,10 +114,10 @@ final class TrialComparison {
     private void take(TryResult result) {
       List<Symptom> news = newIn(result);
       own.add(result);
-      shown.addAll(news);
-      var comparison = new BuildComparison((number + 1) * shown.size(), scenario.repetition());
+      int symptoms = shown.size() + news.size();
+      var comparison = new BuildComparison((number + 1) * symptoms, scenario.repetition());
       List<TryResult> known = List.copyOf(precedents.values());
-      news.forEach(one -> open.put(one, comparison.knowing(one, scenario.cluster(), known)));
+      news.forEach(one -> shown.put(one, comparison.knowing(one, scenario.cluster(), known)));
       if (news.isEmpty()) {
         store.discard(result.id().directory());
       } else {
@@ -140,29 +128,44 @@ final class TrialComparison {
     private List<Symptom> newIn(TryResult result) {
       return TrialSymptoms.reported(result).stream()
           .map(Occurrence::symptom)
-          .filter(symptom -> !shown.contains(symptom))
+          .filter(symptom -> !shown.containsKey(symptom))
+          .distinct()
           .toList();
     }
 
-    /**
-     * Returns the next try of the build from an earlier call, unless its run is needed and gone.
-     */
-    private Optional<TryResult> recallOwn() {
-      return store
-          .recall(build, scenario, own.size())
-          .filter(result -> newIn(result).isEmpty() || store.hasRun(result));
+    private void takeOfBaseline(TryResult result) {
+      earlier.add(result);
+      result
+          .occurrences()
+          .forEach(
+              one -> precedents.putIfAbsent(List.of(scenario.cluster(), one.symptom()), result));
     }
 
+    /** Takes all tries of earlier calls: a part of them could settle what the whole leaves open. */
+    private void recall() {
+      while (store.recall(build, scenario, own.size()).orElse(null) instanceof TryResult known
+          && (newIn(known).isEmpty() || store.hasRun(known))) {
+        take(known);
+      }
+      while (store.recall(baseline, scenario, earlier.size()).orElse(null)
+          instanceof TryResult known) {
+        takeOfBaseline(known);
+      }
+    }
+
+    /** A try for one symptom can change the answer for any other. */
     private void decide() {
-      open.forEach(
+      shown.forEach(
           (symptom, comparison) ->
               answers.put(symptom, comparison.attribute(ofBuild(symptom), ofBaseline(symptom))));
-      open.keySet().removeIf(symptom -> answers.get(symptom) != Attribution.NEEDS_TRIALS);
       if (answers.values().stream().anyMatch(Attribution::isWorse)) {
         answers.values().removeIf(answer -> answer == Attribution.NEEDS_TRIALS);
-        open.clear();
       }
-      open.keySet().removeIf(this::isHopeless);
+      open.clear();
+      shown.keySet().stream()
+          .filter(symptom -> answers.get(symptom) == Attribution.NEEDS_TRIALS)
+          .filter(symptom -> !isHopeless(symptom))
+          .forEach(open::add);
     }
 
     private boolean isLikelyRegression(Symptom symptom) {
@@ -182,16 +185,6 @@ final class TrialComparison {
 
     private Samples ofBaseline(Symptom symptom) {
       return Samples.ofBaseline(earlier, own, symptom);
-    }
-
-    private TryResult sampleOfBaseline() throws InterruptedException {
-      Optional<TryResult> known = store.recall(baseline, scenario, earlier.size());
-      if (known.isPresent()) {
-        return known.get();
-      }
-      TryResult result = store.make(baseline, scenario, earlier.size());
-      store.discard(result.id().directory());
-      return result;
     }
   }
 }

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.LossPlace;
@@ -40,6 +42,13 @@ public record SearchScenario(RunScenario run) implements Scenario {
 
   public static SearchScenario of(RunSpec spec) {
     return new SearchScenario(RunScenario.given(spec));
+  }
+
+  /** Returns a run without the switches that a baseline lacks, and would refuse. */
+  public static RunSpec asFarAsKnownTo(SystemUnderTest system, RunSpec spec) {
+    Map<String, String> known = new TreeMap<>(spec.cluster().properties());
+    known.entrySet().removeIf(system::lacksSwitch);
+    return spec.withCluster(spec.cluster().withProperties(known));
   }
 
   @Override
@@ -90,7 +99,8 @@ public record SearchScenario(RunScenario run) implements Scenario {
   /** A run that the user has cut short leaves nothing, so that it cannot pass for a symptom. */
   @Override
   public Path execute(Testbed testbed, TryOrder order) throws IOException, InterruptedException {
-    Path directory = run.execute(testbed, order);
+    SystemUnderTest system = testbed.system(run.spec().withSystem(order.system()));
+    Path directory = RunScenario.given(asFarAsKnownTo(system, run.spec())).execute(testbed, order);
     if (testbed.interrupted()
         && InconclusiveReason.byMachine(new RunDirectory(directory).readResults().inconclusive())) {
       var _ = FileTree.empty(order.invocation().store());

@@ -335,6 +335,20 @@ class BugSearchTest {
         .anyMatch(run -> run.endsWith(row.witness().directory()));
   }
 
+  /** One symptom is alike in the first tries. The repetitions for a rare one show it larger. */
+  @Test
+  void shouldReopenASettledSymptomThatTriesForAnotherShowAgain() throws Exception {
+    baseline = OLD;
+    shown = NOT_DURABLE;
+    loses = (_, _) -> true;
+    size = run -> run.system().equals(FORK.system()) && run.seed() > 1 ? 100 : 1;
+    besideTheLoss = List.of(new Occurrence(LOST, 1, "1 is lost."));
+    hasItBeside = (system, id) -> system.equals(FORK.system()) && id.number() == 0;
+
+    assertThat(search(1, false).rows())
+        .anyMatch(row -> row.key().attribution() == Attribution.LARGER);
+  }
+
   @ParameterizedTest
   @CsvSource({"0, UNKNOWN", "1, UNKNOWN", "2, PASS"})
   void shouldNotPassIfMostClustersBreakDownOnBothBuilds(int judged, Verdict verdict)
