@@ -1,5 +1,8 @@
 package org.ordeal.stores;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -11,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAccumulator;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.stores.StoreReport.StoredAt;
 
 /** Collects what is found in one store, in memory that does not grow with its log. */
@@ -18,6 +22,7 @@ final class DamageTally {
   private static final int MAX_LISTED = 1_000;
   private static final int MAX_LISTED_IN_STORE = 50_000;
   private static final int MAX_ID_LENGTH = 64;
+  private static final int MAX_NAMED_QUEUES = 5;
 
   /** Kinds whose messages this store serves, or does not count as its own. */
   private static final Set<DamageKind> SERVED =
@@ -37,7 +42,24 @@ final class DamageTally {
   /** The furthest position of the log to which a wrong queue entry reaches. */
   final LongAccumulator wrongEnd = new LongAccumulator(Math::max, 0);
 
+  /** The queue of each message that gets its entry only at the next start. */
+  final Multiset<String> undispatched = TreeMultiset.create();
+
   private long listed;
+
+  List<String> allNotes() {
+    List<String> all = new ArrayList<>(notes);
+    Set<String> queues = undispatched.elementSet();
+    if (!queues.isEmpty()) {
+      all.add(
+          "The next start adds %s of the log to %s%s."
+              .formatted(
+                  Plurals.counted(undispatched.size(), "message"),
+                  String.join(", ", Iterables.limit(queues, MAX_NAMED_QUEUES)),
+                  queues.size() > MAX_NAMED_QUEUES ? " and other queues" : ""));
+    }
+    return List.copyOf(all);
+  }
 
   Affected add(DamageKind kind, String subject) {
     return damages

@@ -162,7 +162,7 @@ final class QueueScan {
     } else if (offset < end
         || (offset == end && repeatsFirst)
         || position < dispatched
-        || !store.willDispatch(position)) {
+        || !store.willDispatch(name, position)) {
       store.found.add(DamageKind.HIDDEN_MESSAGE, message, position);
     }
   }

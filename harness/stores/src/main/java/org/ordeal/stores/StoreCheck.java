@@ -351,7 +351,7 @@ public final class StoreCheck {
         List.copyOf(damages),
         List.copyOf(store.backlogs),
         List.copyOf(store.found.doubts),
-        List.copyOf(store.found.notes),
+        store.found.allNotes(),
         List.copyOf(store.found.unread));
   }
 

@@ -157,7 +157,7 @@ final class StoreScan {
   /**
    * Returns whether the record being read gets an entry at the end of its queue, and notes that.
    */
-  boolean willDispatch(long position) {
+  boolean willDispatch(String queue, long position) {
     boolean unconfirmed = log.header > 0 ? position >= committed : !metadata.isConfirmed(position);
     boolean recovered = position >= recoveredFrom;
     boolean resumed =
@@ -167,7 +167,7 @@ final class StoreScan {
     boolean will =
         recoveryDispatches(position) || (position >= dispatched && (unconfirmed || resumed));
     if (will && !running) {
-      found.notes.add("The next start adds the newest messages of the log to their queues.");
+      found.undispatched.add(queue);
     }
     return will;
   }

@@ -69,6 +69,15 @@ class StoreCheckTest {
   }
 
   @Test
+  void shouldNameTheQueuesThatTheStartAfterACrashCompletes() throws IOException {
+    WrittenStore store = sent("n0", 4).text("abort", "");
+    assertThat(reports(store).getFirst().notes()).noneMatch(note -> note.contains("start adds"));
+
+    assertThat(reports(store.send(3, false)).getFirst().notes())
+        .contains("The next start adds 3 messages of the log to T/0, T/1.");
+  }
+
+  @Test
   void shouldRefuseStoresOfDifferentGroups() throws IOException {
     WrittenStore store = sent("store", 60);
     assertThatThrownBy(() -> reports(store, sound("dledger", true)))

@@ -89,6 +89,8 @@ public final class StoreCheckOptions {
       } else if (plan.status() != PlanStatus.NONE && repairFolder != null) {
         Path script = repair.export(Files.createDirectories(repairFolder));
         advice.add("  Stop the brokers, and run: sh " + ShellWords.quoted(script.toString()));
+      } else if (repairFolder != null) {
+        advice.add("  Nothing was written to %s.".formatted(repairFolder));
       }
       return plan;
     } catch (IOException failed) {
