@@ -81,11 +81,12 @@ final class GateAnswers {
     }
     long fewest = ofFaults.stream().mapToLong(DecidedRow::trials).min().orElseThrow();
     long all = ofFaults.stream().mapToLong(DecidedRow::trials).sum();
-    return " These trials find a failure (95 %% sure) if it shows in %s of the trials of one fault, or in %s of all %d."
-        .formatted(
-            RowText.percent(Confidence.upperBound(0, fewest)),
-            RowText.percent(Confidence.upperBound(0, all)),
-            all);
+    String together =
+        all == fewest
+            ? ""
+            : ", or in %s of all %d".formatted(RowText.percent(Confidence.upperBound(0, all)), all);
+    return " These trials find a failure (95 %% sure) if it shows in %s of the trials of one fault%s."
+        .formatted(RowText.percent(Confidence.upperBound(0, fewest)), together);
   }
 
   private static SummaryAnswer comparison(List<DecidedRow> rows, boolean trusted) {

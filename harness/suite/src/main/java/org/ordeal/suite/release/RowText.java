@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -112,10 +113,15 @@ final class RowText {
     } else if (line.isEmpty()) {
       line.add(kept());
     }
+    if (!row.standing().leavesOpen()) {
+      // Its example says which setting permits the loss.
+      permitted().map(one -> one.first().example()).limit(1).forEach(line::add);
+    }
     List<String> details = new ArrayList<>(sentences.stream().skip(SHOWN).toList());
     symptoms.stream()
         .map(same -> same.getFirst().first().example())
         .distinct()
+        .filter(example -> !line.contains(example))
         .forEach(details::add);
     reasons().forEach(why -> details.add("Not counted: " + why));
     Stream<TryId> tries =
@@ -130,6 +136,11 @@ final class RowText {
         advice(),
         details,
         tries.map(id -> Path.of(id.directory())).toList());
+  }
+
+  private Stream<Finding> permitted() {
+    return row.findings().stream()
+        .filter(one -> Set.of(Harm.PERMITTED_LOSS, Harm.RISK).contains(one.symptom().harm()));
   }
 
   private long permittedLosses() {
@@ -211,7 +222,7 @@ final class RowText {
         switch (symptom.harm()) {
           case RISK -> "No message was lost, but the settings permit a loss";
           case PERMITTED_LOSS ->
-              "%s %s, as the settings permit"
+              "%s %s, which the settings permit and the policy does not"
                   .formatted(lost ? "Lost " + messages(amount) : symptom.anomaly(), often);
           case PLAIN_LOSS, VIOLATION, GAP, BEHAVIOUR ->
               "%s%s %s"
@@ -292,11 +303,7 @@ final class RowText {
   private List<String> advice() {
     List<String> advice = new ArrayList<>();
     Servers cluster = rule == null ? null : rule.cluster();
-    boolean permitted =
-        row.findings().stream()
-            .map(one -> one.symptom().harm())
-            .anyMatch(harm -> harm == Harm.PERMITTED_LOSS || harm == Harm.RISK);
-    if (permitted
+    if (permitted().findAny().isPresent()
         && cluster != null
         && !ClusterText.safer(cluster).isEmpty()
         && !row.standing().leavesOpen()) {
