@@ -21,6 +21,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.ChangedLines;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.Topology;
@@ -247,8 +248,8 @@ public final class SearchCommand extends Subcommand {
 
   private ExitCode run(BugSearch search, Console console) {
     int before = search.state().effort().trials();
-    if (before > 0) {
-      console.log("Continuing after %d trials.".formatted(before));
+    if (before > 0 || !search.state().numbers().begun().isEmpty()) {
+      console.log("Continuing after %s.".formatted(Plurals.counted(before, "trial")));
     }
     boolean interrupted = false;
     try {

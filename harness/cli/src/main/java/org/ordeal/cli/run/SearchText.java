@@ -13,6 +13,7 @@ import org.ordeal.gate.Attribution;
 import org.ordeal.gate.LossPlace;
 import org.ordeal.gate.Symptom;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.suite.draw.DrawnTrial;
 import org.ordeal.suite.draw.DrawnTrial.DrawnWalk;
@@ -142,13 +143,12 @@ final class SearchText {
       case FAIL -> "The search has found a failure.";
       case PASS ->
           state.rows().isEmpty()
-              ? "No trial has shown a symptom."
+              ? "No symptom in %s.".formatted(Plurals.counted(state.effort().trials(), "trial"))
               : "The baseline has every symptom too.";
       case UNKNOWN ->
           !state.effort().hasJudgedEnough()
                   && state.rows().stream().allMatch(row -> row.verdict() == Verdict.PASS)
-              ? "Too few clusters ran until their messages were judged: %d."
-                  .formatted(state.effort().judged())
+              ? "Too few clusters were tested to the end: %d.".formatted(state.effort().judged())
               : "No failure is certain, but some trials are undecided.";
     };
   }

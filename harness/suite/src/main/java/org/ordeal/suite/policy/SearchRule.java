@@ -70,8 +70,7 @@ public record SearchRule(Scope scope, int trials, Optional<Long> seed) implement
     return SearchScenario.areEnough(judged, trials)
         ? Optional.empty()
         : Optional.of(
-            "Only %d of the %d drawn clusters ran until their messages were judged."
-                .formatted(judged, trials));
+            "Only %d of the %d drawn clusters were tested to the end.".formatted(judged, trials));
   }
 
   @Override

@@ -38,12 +38,12 @@ class SearchCommandIT {
 
     assertThat(first.code()).as(first.output()).isZero();
     assertThat(first.output()).contains("\"verdict\":\"pass\"", "Trials: 1.");
-    assertThat(again.output()).contains("Continuing after 1 trials", "Trials: 1.");
+    assertThat(again.output()).contains("Continuing after 1 trial.", "Trials: 1.");
     assertThat(FileTree.files(store))
         .extracting(file -> file.getFileName().toString())
         .containsExactlyInAnyOrder("search.json", "subject.json", "ledger.jsonl", "lock");
     assertThat(CommandRun.of("search", "--merge=" + store).output())
-        .contains("Trials: 1.", "No trial has shown a symptom.");
+        .contains("Trials: 1.", "No symptom in 1 trial.");
   }
 
   @Test
