@@ -115,7 +115,8 @@ class DocumentationTest {
 
   /** A later block of a page adds keys to the policy of the first block. */
   @ParameterizedTest
-  @ValueSource(strings = {"docs/tutorials/gate.md", "docs/how-to/policy.md"})
+  @ValueSource(
+      strings = {"docs/tutorials/gate.md", "docs/how-to/policy.md", "docs/how-to/maven.md"})
   void shouldShowAValidPolicy(String page) throws IOException {
     String policy =
         Pattern.compile("(?s)```yaml\n(.*?)```")
