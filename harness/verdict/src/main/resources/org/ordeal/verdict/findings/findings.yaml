@@ -3399,3 +3399,56 @@
       trial: 这样设置后，一次模拟运行返回了所有消息。
       needs: 无需故障。DLedger 组设置了 enableBuildConsumeQueueConcurrently=true。
       guarantee: *at-least-once-zh
+
+- id: unsynced-firing
+  title: A timer that has just fired is lost in a power loss
+  assessment:
+    harm: UNDELIVERED
+    likelihood: OCCASIONAL
+    needs: A power loss after a timer has fired, and before the next sync of the commit log. With SYNC_FLUSH, that sync must take longer than the sync of the timers' checkpoint.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: The source turns the wait off explicitly. We found no report of the loss.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {unless: {timerWheelEnable: "false"}}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        message: TIMER
+        match: [{observed: only-in-log}]
+        most: 20
+        fault: {effects: [drops-unsynced], hits: LEADER, withinSeconds: 15}
+  remedy:
+    text: No remedy is known. By the source, SYNC_FLUSH makes it rare, and flushCommitLogLeastPages=0 shortens the time for ASYNC_FLUSH.
+  analysis:
+    effect: The timer's message is in no queue, and is never delivered again, although it had been on the disk since it was sent.
+    cause: "`TimerMessageStore` writes a due message to its topic without waiting for a disk (`setWaitStoreMsgOK(false)`, line 1262 in 5.5.1). Each second, `TimerFlushService` syncs a checkpoint with the time up to which timers have fired (lines 1867 and 1947), and does not look how far the commit log is synced. The recovery goes on at that time (line 342)."
+    seen: Seen in the simulation. With SYNC_FLUSH and a commit log whose sync stalled for 4.5 s, five timers never came. With ASYNC_FLUSH and a quiet broker, four were lost without a stall; a consumer had read those, and runs have no signature for that form.
+    simulated: true
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, flush: sync, nameServers: 1}
+      load: {workload: application, timeMillis: 16000, rate: 20, shape: {queues: 2, features: timers}}
+      faults:
+        pace: eager
+        recoveryMillis: 30000
+        script:
+          rounds:
+            - - {fault: "idle:clients", durationMillis: 8000}
+              - {fault: "disk-stall:leader@operation=fsync@path=commitlog/**", after: in-force, delayMillis: 500, durationMillis: 5000}
+              - {fault: "power-loss:leader@setup=durable", after: in-force, delayMillis: 4500, durationMillis: 1000}
+      seed: 1
+    diagram: |
+      Timers->>Log: the due message, not synced
+      Timers->>Checkpoint: it has fired, synced
+      Note over Log,Checkpoint: power loss, the message is gone
+      Checkpoint->>Timers: go on behind it
+    chinese:
+      title: 刚刚触发的定时消息会在断电时丢失
+      effect: 该定时消息不在任何队列中，也不会再次投递，尽管它自发送起就已在磁盘上。
+      cause: "`TimerMessageStore` 把到期消息写入其 Topic 时不等待磁盘（`setWaitStoreMsgOK(false)`，5.5.1 第 1262 行）。`TimerFlushService` 每秒把检查点刷盘，其中记录定时消息已触发到哪个时刻（第 1867 和 1947 行），却不查看 CommitLog 刷盘到了哪里。恢复从该时刻继续（第 342 行）。"
+      seen: 在模拟中出现。使用 SYNC_FLUSH 且 CommitLog 的刷盘停顿 4.5 秒时，五条定时消息始终未投递。使用 ASYNC_FLUSH 且 Broker 空闲时，没有停顿也丢失了四条；消费者已读到这四条，运行没有针对这种形式的特征规则。
+      remedy: 尚无已知对策。从源码看，SYNC_FLUSH 使其很少发生，flushCommitLogLeastPages=0 可缩短 ASYNC_FLUSH 下的时间窗口。
+      needs: 定时消息触发之后、CommitLog 下一次刷盘之前断电。使用 SYNC_FLUSH 时，该次刷盘必须慢于定时消息检查点的刷盘。
+      guarantee: *at-least-once-zh
+      upstream: 源码明确关闭了等待。我们没有找到关于该丢失的报告。
