@@ -61,6 +61,15 @@ class StoredRunsTest {
         .anyMatch(one -> one.contains(why));
   }
 
+  @Test
+  void shouldNameTheSettingThatPermitsALossWhichThePolicyForbids() throws IOException {
+    GateSetup setup = GateSetup.rule("topology: single, flush: async, faults: power-loss");
+
+    assertThat(setup.decide(RUNS.resolve("waived-power-loss")).rows())
+        .anyMatch(
+            row -> row.text().matches("Lost .* the policy does not\\. single with ASYNC_FLUSH .*"));
+  }
+
   @ParameterizedTest
   @CsvSource({"kill, kill", "kill partition, none"})
   void shouldListAServerThatEndedUnderTheOnlyFaultOfItsTry(String faults, String row) {
