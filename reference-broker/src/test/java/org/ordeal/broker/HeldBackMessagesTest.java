@@ -286,6 +286,25 @@ class HeldBackMessagesTest {
   }
 
   @Test
+  void shouldLetNoClockThatWasAheadHoldUpALevel(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=2s\n");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      assertThat(requests.createTopic(broker, "late", 1).code()).isZero();
+      var replica = broker.node().replica();
+      for (var step : List.of(Duration.ZERO, Duration.ofHours(-1), Duration.ofSeconds(1))) {
+        assertThat(requests.send(broker, "late", "x", Map.of("DELAY", "1")).code()).isZero();
+        cluster.clock().advance(step);
+      }
+
+      cluster.clock().advance(Duration.ofMillis(999));
+      assertThat(replica.maxOffset("late", 0)).isZero();
+      cluster.clock().advance(Duration.ofMillis(1));
+      assertThat(replica.maxOffset("late", 0)).isEqualTo(3);
+    }
+  }
+
+  @Test
   void shouldDeliverEachMessageInItsOwnTime(@TempDir Path directory) throws Exception {
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=2s\n");
         var requests = new Requests()) {

@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.RequestCode;
@@ -36,6 +39,26 @@ class TransactionChecksTest {
       await("a question to each")
           .until(
               () -> one.getInputStream().available() > 0 && other.getInputStream().available() > 0);
+    }
+  }
+
+  /** The clock goes back before the first question, or after it. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldGoOnAskingWhenTheClockGoesBack(int seconds) throws Exception {
+    var settings = "transactionTimeOut=10\ntransactionCheckInterval=50\ntransactionCheckMax=2\n";
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, settings);
+        var requests = new Requests()) {
+      assertThat(requests.createTopic(cluster.broker(0), "paid", 1).code()).isZero();
+      var half = Map.of("TRAN_MSG", "true", "PGROUP", "producers", "UNIQ_KEY", "7F000001");
+      assertThat(requests.send(cluster.broker(0), "paid", "order", half).code()).isZero();
+      cluster.clock().advance(Duration.ofSeconds(seconds));
+
+      cluster.clock().advance(Duration.ofHours(-1));
+
+      var replica = cluster.node(0).replica();
+      assertThat(replica.maxOffset(Topics.CHECKED_TOO_OFTEN, 0)).isZero();
+      cluster.clock().advanceUntil(() -> replica.maxOffset(Topics.CHECKED_TOO_OFTEN, 0) == 1);
     }
   }
 

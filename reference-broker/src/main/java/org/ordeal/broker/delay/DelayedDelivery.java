@@ -3,6 +3,7 @@ package org.ordeal.broker.delay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * which is a replicated consumer offset. A leader that dies between the two leaves its successor to
  * deliver again: at least once, never early, never lost.
  *
+ * <p>A message that was stored by a clock that was ahead would hold up its level by that error. So
+ * its delay begins anew when the leader sees that.
+ *
  * <p>Messages of a level that was removed from {@code messageDelayLevel} get the delay of the last
  * level, as new messages of that level do.
  */
@@ -55,6 +59,9 @@ public final class DelayedDelivery implements AutoCloseable {
   /** Place of a message until it is due. */
   public record Place(String topic, int queueId) {}
 
+  /** The messages of a level before an offset were stored by a time, whatever they say. */
+  private record StoredBy(long endOffset, long millis) {}
+
   private final BrokerContext node;
   private final TimedDelivery timed;
   private final Replica replica;
@@ -63,6 +70,9 @@ public final class DelayedDelivery implements AutoCloseable {
 
   /** Next offset to deliver by level, valid for {@code term}. Touched on the worker's thread. */
   private long[] progress = new long[0];
+
+  /** By level; touched on the worker's thread. */
+  private final Map<Integer, StoredBy> corrections = new HashMap<>();
 
   private long term = -1;
   private CompletableFuture<?> committing = CompletableFuture.completedFuture(null);
@@ -146,7 +156,8 @@ public final class DelayedDelivery implements AutoCloseable {
   }
 
   private void deliver(int queue) throws InterruptedException {
-    if (replica.maxOffset(Topics.SCHEDULE, queue) <= progress[queue]) {
+    long end = replica.maxOffset(Topics.SCHEDULE, queue);
+    if (end <= progress[queue]) {
       return;
     }
     var found =
@@ -169,7 +180,8 @@ public final class DelayedDelivery implements AutoCloseable {
     if (found.status() != Fetch.Status.FOUND) {
       return;
     }
-    long due = node.clock().millis() - levels.get(Math.min(queue, levels.size() - 1)).toMillis();
+    long now = node.clock().millis();
+    long due = now - levels.get(Math.min(queue, levels.size() - 1)).toMillis();
     var drafts = new ArrayList<MessageDraft>();
     long next = progress[queue];
     for (var bytes : StoredMessage.split(found.messages())) {
@@ -180,7 +192,11 @@ public final class DelayedDelivery implements AutoCloseable {
         log.error("A delayed message of level {} cannot be read: {}", queue + 1, e.message());
         return;
       }
-      if (message.storeTimestamp() > due) {
+      long stored = storedMillis(queue, message);
+      if (stored > now) {
+        corrections.put(queue, new StoredBy(end, now));
+      }
+      if (stored > due) {
         break;
       }
       next = message.queueOffset() + 1;
@@ -193,6 +209,13 @@ public final class DelayedDelivery implements AutoCloseable {
       return;
     }
     progress[queue] = next;
+  }
+
+  private long storedMillis(int queue, StoredMessage message) {
+    StoredBy known = corrections.get(queue);
+    return known != null && message.queueOffset() < known.endOffset
+        ? Math.min(known.millis, message.storeTimestamp())
+        : message.storeTimestamp();
   }
 
   /** Commits until the log has the progress: what lies beyond it would never expire. */

@@ -62,7 +62,7 @@ public final class Transactions implements AutoCloseable {
   private static final Duration FIRST_LOOK = Duration.ofSeconds(1);
 
   /** A half message that was not ended when it was last looked at. */
-  private record Open(long offset, int asked, long nextAskMillis) {}
+  private record Open(long offset, int asked, long sinceMillis, long waitMillis) {}
 
   private final BrokerContext node;
   private final DelayedDelivery delayed;
@@ -238,7 +238,7 @@ public final class Transactions implements AutoCloseable {
         if (!ended.remove(half.queueOffset())
             && (open.size() < MAX_OPEN || !isMarked(half.queueOffset()))) {
           open.put(
-              half.queueOffset(), new Open(half.queueOffset(), 0, half.storeTimestamp() + wait));
+              half.queueOffset(), new Open(half.queueOffset(), 0, half.storeTimestamp(), wait));
         }
         halfRead = half.queueOffset() + 1;
       }
@@ -268,9 +268,14 @@ public final class Transactions implements AutoCloseable {
 
   private void ask() throws BadRequestException {
     long now = node.clock().millis();
-    long next = now + settings.interval().toMillis();
+    long interval = settings.interval().toMillis();
     for (var each : List.copyOf(open.values())) {
-      if (each.nextAskMillis() > now) {
+      if (each.sinceMillis() > now) {
+        // A clock was ahead, by any amount. The wait begins anew, and does not grow by that.
+        open.put(each.offset(), new Open(each.offset(), each.asked(), now, each.waitMillis()));
+        continue;
+      }
+      if (each.sinceMillis() + each.waitMillis() > now) {
         continue;
       }
       var half = half(each.offset());
@@ -285,11 +290,11 @@ public final class Transactions implements AutoCloseable {
             each.offset());
         open.remove(each.offset());
       } else if (each.asked() >= settings.maxChecks()) {
-        open.put(each.offset(), new Open(each.offset(), each.asked(), next));
+        open.put(each.offset(), new Open(each.offset(), each.asked(), now, interval));
         giveUp(half);
       } else {
         question(half, each.asked() + 1);
-        open.put(each.offset(), new Open(each.offset(), each.asked() + 1, next));
+        open.put(each.offset(), new Open(each.offset(), each.asked() + 1, now, interval));
       }
     }
   }
