@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
+import org.ordeal.checks.explanation.Disruption;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ObligationLog.ObligationStatus;
@@ -50,7 +52,8 @@ import org.ordeal.history.typed.Sighting;
  * </ul>
  *
  * <p>A decision is told one way and may be lost; then the broker asks. So what is missing counts
- * only after the group has settled.
+ * only after the group has settled, and after a clock that was ahead has come to that time again:
+ * Apache's broker asks about no message whose time of storage lies in the future.
  */
 public final class TransactionCheck extends DescribedCheck {
 
@@ -76,11 +79,15 @@ public final class TransactionCheck extends DescribedCheck {
         .flatMap(message -> all.sightings(message).filter(TransactionCheck::lacksCommit).limit(1))
         .forEach(one -> seen(history, one, anomalies));
     boolean settled = history.ok(SettleOp.class).findAny().isPresent();
-    if (settled) {
+    long waitedUntil = history.ok(SettleOp.class).mapToLong(Op::startNanos).max().orElse(-1);
+    boolean wrongClock =
+        FaultTimeline.of(all).during(Disruption.CLOCK_SKEW).overlaps(waitedUntil, Long.MAX_VALUE);
+    if (settled && !wrongClock) {
       askedAbout(history, queues);
     }
 
-    String reason = queues.endHeldMessages(half -> absent(queues, half, settled)).orElse(null);
+    String reason =
+        queues.endHeldMessages(half -> absent(queues, half, settled, wrongClock)).orElse(null);
     history.messages().forEach(message -> countCopies(history, message, anomalies));
     long asked = history.all(DecisionOp.class).filter(DecisionOp::asked).count();
     var decisions = history.all(DecisionOp.class).map(DecisionOp::decision).distinct().toList();
@@ -161,7 +168,8 @@ public final class TransactionCheck extends DescribedCheck {
   }
 
   /** Ends the obligation of a half message that nobody has seen. */
-  private static void absent(DeliveryHistory queues, SendOp half, boolean settled) {
+  private static void absent(
+      DeliveryHistory queues, SendOp half, boolean settled, boolean wrongClock) {
     IndexedMessage message = half.message();
     Operation commit = told(message, COMMIT, Integer.MAX_VALUE);
     if (commit == null && told(message, ROLLBACK, Integer.MAX_VALUE) != null) {
@@ -169,6 +177,10 @@ public final class TransactionCheck extends DescribedCheck {
     } else if (!settled) {
       queues.end(
           message, ObligationStatus.untested("nobody waited long enough for the broker to ask"));
+    } else if (wrongClock) {
+      queues.end(
+          message,
+          ObligationStatus.untested("the clock of a node was wrong, so the broker may ask yet"));
     } else if (commit == null) {
       missing(
           queues, half, null, "acknowledged and left open, and the broker never asked about it");

@@ -132,6 +132,19 @@ class TransactionCheckTest {
     assertThat(result.count(AnomalyKind.NEVER_ASKED)).isEqualTo(waited ? 1 : 0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2000, FAIL", "3600000, UNKNOWN"})
+  void shouldMissAQuestionOnlyOnceTheClockHasCaughtUp(int aheadMillis, Verdict verdict) {
+    Map<String, Object> wrong =
+        Map.of("stage", "inject", "attributes", Map.of("offset_ms", aheadMillis));
+    Script script = three().nemesis(OperationType.INVOKE, "clock", wrong);
+    told(half(script, "d"), "end", "d", "unknown")
+        .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"))
+        .at(60_000);
+
+    assertThat(settled(script).readToEnd("a", "c").check(check).verdict()).isEqualTo(verdict);
+  }
+
   @Test
   void shouldNotPassABrokerThatNeverHadToAsk() {
     Script script = told(half(new Script(), "a"), "end", "a", "commit");
