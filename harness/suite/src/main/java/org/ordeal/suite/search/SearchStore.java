@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
@@ -116,6 +118,15 @@ final class SearchStore implements AutoCloseable {
   /** Returns the result of a try that was made before; its run may be gone. */
   Optional<TryResult> recall(BuildName build, Scenario scenario, int number) {
     return Optional.ofNullable(earlier.get(new TryKey(build.digest(), scenario.id(), number)));
+  }
+
+  /** Returns the tries that were made before, from a number up to the first that is missing. */
+  List<TryResult> recallFrom(BuildName build, Scenario scenario, int first) {
+    return Stream.iterate(first, number -> number + 1)
+        .map(number -> recall(build, scenario, number))
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .toList();
   }
 
   /** Returns whether the run of a try has not been deleted. */

@@ -143,14 +143,13 @@ final class TrialComparison {
 
     /** Takes all tries of earlier calls: a part of them could settle what the whole leaves open. */
     private void recall() {
-      while (store.recall(build, scenario, own.size()).orElse(null) instanceof TryResult known
-          && (newIn(known).isEmpty() || store.hasRun(known))) {
+      for (TryResult known : store.recallFrom(build, scenario, own.size())) {
+        if (!newIn(known).isEmpty() && !store.hasRun(known)) {
+          break;
+        }
         take(known);
       }
-      while (store.recall(baseline, scenario, earlier.size()).orElse(null)
-          instanceof TryResult known) {
-        takeOfBaseline(known);
-      }
+      store.recallFrom(baseline, scenario, 0).forEach(this::takeOfBaseline);
     }
 
     /** A try for one symptom can change the answer for any other. */
