@@ -21,6 +21,7 @@ import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
+import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendCallback;
@@ -85,6 +86,8 @@ final class ClientDriver {
     producer.setSendMsgTimeout(10_000);
     producer.setMaxMessageSize(5 << 20);
     producer.start();
+    // If the first lookup of a cold client times out, a send takes the default topic's queues.
+    until("a route", this::findsRoute);
     sends();
     System.out.println("sends, tags, keys and lite pull");
     big();
@@ -121,6 +124,14 @@ final class ClientDriver {
     while (!condition.getAsBoolean()) {
       check(System.nanoTime() < deadline, "not in time (milliseconds)", TIMEOUT_MILLIS, what);
       TimeUnit.MILLISECONDS.sleep(20);
+    }
+  }
+
+  private boolean findsRoute() {
+    try {
+      return producer.fetchPublishMessageQueues("sends").size() == 2;
+    } catch (MQClientException unanswered) {
+      return false;
     }
   }
 
