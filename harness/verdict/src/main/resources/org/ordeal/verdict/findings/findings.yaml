@@ -3423,7 +3423,7 @@
   analysis:
     effect: The timer's message is in no queue, and is never delivered again, although it had been on the disk since it was sent.
     cause: "`TimerMessageStore` writes a due message to its topic without waiting for a disk (`setWaitStoreMsgOK(false)`, line 1262 in 5.5.1). Each second, `TimerFlushService` syncs a checkpoint with the time up to which timers have fired (lines 1867 and 1947), and does not look how far the commit log is synced. The recovery goes on at that time (line 342)."
-    seen: Seen in the simulation. With SYNC_FLUSH and a commit log whose sync stalled for 4.5 s, five timers never came. With ASYNC_FLUSH and a quiet broker, four were lost without a stall; a consumer had read those, and runs have no signature for that form.
+    seen: With SYNC_FLUSH and a commit log whose sync stalled for 4.5 s, five timers never came, on a real broker and in the simulation. In a simulated run with ASYNC_FLUSH and a quiet broker, four were lost without a stall; a consumer had read those, and runs have no signature for that form.
     simulated: true
     run:
       system: rocketmq:5.5.1
@@ -3431,11 +3431,11 @@
       load: {workload: application, timeMillis: 16000, rate: 20, shape: {queues: 2, features: timers}}
       faults:
         pace: eager
-        recoveryMillis: 30000
+        recoveryMillis: 15000
         script:
           rounds:
-            - - {fault: "idle:clients", durationMillis: 8000}
-              - {fault: "disk-stall:leader@operation=fsync@path=commitlog/**", after: in-force, delayMillis: 500, durationMillis: 5000}
+            - - {fault: "idle:clients", durationMillis: 9000}
+              - {fault: "disk-stall:leader@operation=fsync@path=commitlog/**", after: in-force, delayMillis: 2000, durationMillis: 5000}
               - {fault: "power-loss:leader@setup=durable", after: in-force, delayMillis: 4500, durationMillis: 1000}
       seed: 1
     diagram: |
@@ -3447,7 +3447,7 @@
       title: 刚刚触发的定时消息会在断电时丢失
       effect: 该定时消息不在任何队列中，也不会再次投递，尽管它自发送起就已在磁盘上。
       cause: "`TimerMessageStore` 把到期消息写入其 Topic 时不等待磁盘（`setWaitStoreMsgOK(false)`，5.5.1 第 1262 行）。`TimerFlushService` 每秒把检查点刷盘，其中记录定时消息已触发到哪个时刻（第 1867 和 1947 行），却不查看 CommitLog 刷盘到了哪里。恢复从该时刻继续（第 342 行）。"
-      seen: 在模拟中出现。使用 SYNC_FLUSH 且 CommitLog 的刷盘停顿 4.5 秒时，五条定时消息始终未投递。使用 ASYNC_FLUSH 且 Broker 空闲时，没有停顿也丢失了四条；消费者已读到这四条，运行没有针对这种形式的特征规则。
+      seen: 使用 SYNC_FLUSH 且 CommitLog 的刷盘停顿 4.5 秒时，五条定时消息始终未投递，真实 Broker 和模拟中都是如此。在一次使用 ASYNC_FLUSH 且 Broker 空闲的模拟运行中，没有停顿也丢失了四条；消费者已读到这四条，运行没有针对这种形式的特征规则。
       remedy: 尚无已知对策。从源码看，SYNC_FLUSH 使其很少发生，flushCommitLogLeastPages=0 可缩短 ASYNC_FLUSH 下的时间窗口。
       needs: 定时消息触发之后、CommitLog 下一次刷盘之前断电。使用 SYNC_FLUSH 时，该次刷盘必须慢于定时消息检查点的刷盘。
       guarantee: *at-least-once-zh
