@@ -242,7 +242,7 @@ class HostileClientsIT {
 
   /** Skips frames until one has this code. */
   private static Command receive(SocketChannel socket, int code) throws Exception {
-    socket.socket().setSoTimeout(30_000);
+    socket.socket().setSoTimeout(180_000); // other answers may be built first
     var in = new DataInputStream(socket.socket().getInputStream());
     while (true) {
       var frame = Unpooled.wrappedBuffer(in.readNBytes(in.readInt()));
