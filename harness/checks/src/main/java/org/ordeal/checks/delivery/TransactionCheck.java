@@ -82,9 +82,7 @@ public final class TransactionCheck extends DescribedCheck {
     long waitedUntil = history.ok(SettleOp.class).mapToLong(Op::startNanos).max().orElse(-1);
     boolean wrongClock =
         FaultTimeline.of(all).during(Disruption.CLOCK_SKEW).overlaps(waitedUntil, Long.MAX_VALUE);
-    if (settled && !wrongClock) {
-      askedAbout(history, queues);
-    }
+    boolean mayBeAskedAgain = settled && askedAbout(history, queues, wrongClock);
 
     String reason =
         queues.endHeldMessages(half -> absent(queues, half, settled, wrongClock)).orElse(null);
@@ -93,6 +91,9 @@ public final class TransactionCheck extends DescribedCheck {
     var decisions = history.all(DecisionOp.class).map(DecisionOp::decision).distinct().toList();
     if (!settled) {
       reason = "Nobody waited for the broker to ask after its open transactions.";
+    } else if (reason == null && mayBeAskedAgain) {
+      reason =
+          "A committed message is in no queue. A clock was wrong, so the broker may ask again.";
     } else if (reason == null
         && (!decisions.containsAll(List.of(COMMIT, ROLLBACK)) || asked == 0)) {
       reason = "No transaction was committed, or none rolled back, or the broker asked about none.";
@@ -192,8 +193,10 @@ public final class TransactionCheck extends DescribedCheck {
   /**
    * Judges half messages whose send got no answer. A question shows that the broker has the
    * message, as an acknowledgement would.
+   *
+   * @return whether a wrong clock leaves a missing one undecided
    */
-  private static void askedAbout(History history, DeliveryHistory queues) {
+  private static boolean askedAbout(History history, DeliveryHistory queues, boolean wrongClock) {
     long settledNanos = history.all(SettleOp.class).mapToLong(Op::endNanos).max().orElse(0);
     for (SendOp half :
         history.all(SendOp.class).filter(op -> op.outcome() == OperationType.INFO).toList()) {
@@ -203,6 +206,9 @@ public final class TransactionCheck extends DescribedCheck {
           && commit.endNanos() < settledNanos
           && history.firstSighting(half.message()) == null
           && queues.unread(half.key()).isEmpty()) {
+        if (wrongClock) {
+          return true;
+        }
         String summary =
             "Message %s was committed when the broker asked, and is in no queue."
                 .formatted(half.message());
@@ -220,6 +226,7 @@ public final class TransactionCheck extends DescribedCheck {
             commit.invocation());
       }
     }
+    return false;
   }
 
   private static void missing(

@@ -179,6 +179,17 @@ class TransactionCheckTest {
     assertThat(result.count(AnomalyKind.COMMITTED_MISSING)).isEqualTo(missing);
   }
 
+  @Test
+  void shouldNotPassAnUnansweredHalfThatIsMissingUnderAWrongClock() {
+    Script script =
+        told(three().invoke(7, "send", "d").info(7, "d", "timeout"), "answer", "d", "commit")
+            .nemesis(OperationType.INVOKE, "clock", Map.of("stage", "inject"))
+            .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
+
+    assertThat(settled(script).readToEnd("a", "c").check(check).verdict())
+        .isEqualTo(Verdict.UNKNOWN);
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 15, false, 1", "1, 2, true, 1", "2, 2, false, 0", "2, 3, true, 1"})
   void shouldLetApacheStoreOneCopyForEachCommit(
