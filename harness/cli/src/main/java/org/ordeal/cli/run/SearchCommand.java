@@ -35,6 +35,7 @@ import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
 import org.ordeal.suite.draw.TrialSpace.SpaceLimits;
+import org.ordeal.suite.release.ReleaseGate;
 import org.ordeal.suite.search.BugSearch;
 import org.ordeal.suite.search.SearchBudget;
 import org.ordeal.suite.search.SearchProgress;
@@ -180,9 +181,7 @@ public final class SearchCommand extends Subcommand {
     String oldName = baseline == null ? "" : SpecFile.systemName(baseline);
     SystemUnderTest old = baseline == null ? null : resolve(testbed, oldName);
     if (old != null && old.digest().equals(build.digest())) {
-      console.summary(
-          "The baseline %s is the very build that is tested, so it excuses no failure."
-              .formatted(baseline));
+      console.summary(ReleaseGate.ignoredBaseline(oldName));
       old = null;
     }
     SpaceLimits limits = new SpaceLimits(topologies, KnownKeys.spelling("", properties));

@@ -232,14 +232,18 @@ public final class ReleaseGate {
               .formatted(others.stream().map(ReleaseGate::describe).collect(joining("; "))));
     }
     if (others.isEmpty()) {
-      remarks.add(
-          "The baseline %s is the very build that is tested, so it excuses no failure."
-              .formatted(given));
+      remarks.add(ignoredBaseline(given));
       return null;
     }
     return new BaselineBuild(
         others.getFirst(),
         Policy.isSystem(given) ? BaselineSource.RUNNABLE : BaselineSource.STORED);
+  }
+
+  /** Returns the remark on a baseline that has the digest of the build. */
+  public static String ignoredBaseline(String given) {
+    return "The baseline %s is the very build that is tested, so every failure counts."
+        .formatted(given);
   }
 
   static String describe(BuildName build) {

@@ -148,8 +148,8 @@ public record SearchScenario(RunScenario run) implements Scenario {
   }
 
   /**
-   * Returns whether so many judged trials prove anything. A baseline that breaks down alike excuses
-   * the others, but they have tested nothing.
+   * Returns whether so many judged trials prove anything. The others have tested nothing, even if
+   * their breakdown is inherited.
    */
   public static boolean areEnough(long judged, long trials) {
     return judged > 0 && JUDGED_ONE_IN * judged >= trials;

@@ -81,9 +81,9 @@ class SearchCommandIT {
   }
 
   @Test
-  void shouldLetNoBuildExcuseItself() {
+  void shouldIgnoreABaselineThatEqualsTheBuild() {
     assertThat(search("--baseline=reference --dry-run").output())
-        .contains("excuses no failure")
+        .contains("every failure counts")
         .doesNotContain("differ from the baseline");
   }
 
