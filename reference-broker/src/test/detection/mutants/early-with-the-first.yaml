@@ -5,11 +5,11 @@ from: [rocketmq-rust#9154, rocketmq#9406]
 code:
   edits:
     - file: DelayedDelivery.java
-      find: if (message.storeTimestamp() > due) {
+      find: if (stored > due) {
       replace: |
-        if (!drafts.isEmpty() && message.storeTimestamp() > due) {
+        if (!drafts.isEmpty() && stored > due) {
           org.ordeal.mutants.Reached.mark();
         }
-        if (drafts.isEmpty() && message.storeTimestamp() > due) {
+        if (drafts.isEmpty() && stored > due) {
 run:
   load: {workload: delay, timeMillis: 12000}
