@@ -110,17 +110,26 @@ final class Oracle {
     keeps(original, line -> line.ok("send"), Line::key, "no message to");
     keeps(original, Line::ofFault, line -> line.field("number"), "no trace of fault");
     keeps(original, line -> line.f().equals("role"), Line::f, "no");
-    if (!served.containsAll(placed().stream().map(Call::argument).toList())) {
+    Set<String> gone =
+        placed().stream()
+            .map(Call::argument)
+            .filter(value -> !served.contains(value))
+            .collect(Collectors.toSet());
+    if (!gone.isEmpty()) {
       keeps(original, Line::ofLogReading, Line::f, "a loss, and no");
     }
     keeps(
         original, line -> line.type().equals("ok") && ESSENTIAL.contains(line.f()), Line::f, "no");
-    // Each named group has finished each of its messages.
+    // Each named group has finished each of its messages. It might never have got one that is gone.
+    Function<Line, String> message =
+        line -> String.valueOf(line.ok("consume") ? line.part(1) : line.value());
     keeps(
         original,
-        line -> (line.ok("consume") || line.ok("acknowledge")) && line.key().contains("@"),
         line ->
-            List.of(line.key().split("@", -1)[0], line.ok("consume") ? line.part(1) : line.value()),
+            (line.ok("consume") || line.ok("acknowledge"))
+                && line.key().contains("@")
+                && !gone.contains(message.apply(line)),
+        line -> List.of(line.key().split("@", -1)[0], message.apply(line)),
         "never finished");
     long healed = original.stream().filter(Line::ofFault).mapToLong(Line::time).max().orElse(0);
     keeps(
