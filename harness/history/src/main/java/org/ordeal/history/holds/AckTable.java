@@ -61,6 +61,13 @@ public record AckTable(@JsonValue List<AckCell> cells) {
     public String describe() {
       return violated() ? "NO (required)" : waits.label().replace('-', ' ');
     }
+
+    private String footnote() {
+      return waits == Waits.YES
+          ? "The yes of %s under %s is weak: %s."
+              .formatted(request.describe(), awaited.describe(), reason)
+          : "Not tested: %s.".formatted(reason);
+    }
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -77,13 +84,12 @@ public record AckTable(@JsonValue List<AckCell> cells) {
         .toList();
   }
 
-  /** Returns a sentence for each reason for which cells were not tested. */
+  /** Returns a sentence for each reason for which cells were not tested, and for each weak yes. */
   public List<String> footnotes() {
     return cells.stream()
-        .map(AckCell::reason)
-        .filter(why -> !why.isEmpty())
+        .filter(cell -> !cell.reason.isEmpty())
+        .map(AckCell::footnote)
         .distinct()
-        .map("Not tested: %s."::formatted)
         .toList();
   }
 

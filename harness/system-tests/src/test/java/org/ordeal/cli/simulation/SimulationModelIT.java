@@ -22,6 +22,7 @@ import org.ordeal.cluster.simulation.worker.TrialOrder;
 import org.ordeal.cluster.simulation.worker.WorkerPool;
 import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.history.holds.AckTable;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 
@@ -65,11 +66,17 @@ class SimulationModelIT {
             .formatted(SYSTEM, topology);
     Path store = directory.resolve("real");
     CommandRun.of(("run --store=" + store + " " + options).split(" "));
-    List<String> real =
-        RunDirectory.existing(store.resolve("latest")).readResults().acknowledgements().lines();
+    AckTable real = RunDirectory.existing(store.resolve("latest")).readResults().acknowledgements();
 
-    assertThat(SimulatedTrial.of(directory, options).results().acknowledgements().lines())
+    assertThat(waits(SimulatedTrial.of(directory, options).results().acknowledgements()))
         .isNotEmpty()
-        .isEqualTo(real);
+        .isEqualTo(waits(real));
+  }
+
+  /** Leaves out whether a yes is weak, which differs between two runs of a real cluster. */
+  private static List<String> waits(AckTable table) {
+    return table.cells().stream()
+        .map(cell -> "%s, %s: %s".formatted(cell.request(), cell.awaited(), cell.describe()))
+        .toList();
   }
 }
