@@ -214,9 +214,17 @@ class CommandLineTest {
   }
 
   @Test
-  void shouldWriteTheReferenceFromTheCode(@TempDir Path pages) {
+  void shouldWriteTheReferenceFromTheCode(@TempDir Path pages) throws IOException {
     assertThat(ordeal("dev", "reference", pages.toString())).as(err.toString()).isZero();
 
+    List<String> ofTheSite =
+        Files.readAllLines(Path.of(System.getProperty("ordeal.home"), "mkdocs.yml")).stream()
+            .map(String::strip)
+            .filter(line -> line.startsWith("- reference/"))
+            .map(line -> line.replace("- reference/", ""))
+            .toList();
+    assertThat(pages.toFile().list()).containsExactlyInAnyOrderElementsOf(ofTheSite);
+    assertThat(pages.resolve("damages.md")).content().contains("| `torn-entry` |");
     assertThat(pages.resolve("commands.md"))
         .content()
         .contains("## ordeal run", "### ordeal cluster inject", "| `--like FILE` |")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal dev reference}: all that {@code help} knows, as pages of the documentation. */
 @Command(
     name = "reference",
-    description = "Writes the pages on commands, faults, workloads, anomalies and changes.",
+    description = "Writes the pages on commands, and on the topics of help.",
     footer = "  ordeal dev reference docs/reference")
 public final class ReferenceCommand extends Subcommand {
 
@@ -34,9 +34,7 @@ public final class ReferenceCommand extends Subcommand {
     blocks.add(
         "A fault is written `NAME[:TARGET][@ATTRIBUTE=VALUE]`, as in `power-loss:all@keep=0.5`."
             + " Most faults have these targets; `master` and `slave` may stand for `leader` and `follower`.");
-    Map<String, String> targets = new LinkedHashMap<>();
-    HelpTopic.TARGETS.items().forEach(target -> targets.put(target.name(), target.description()));
-    table("Target", targets);
+    table("Target", HelpTopic.TARGETS);
     HelpTopic.FAULTS.items().forEach(this::add);
     write("faults.md", "Faults");
 
@@ -49,10 +47,12 @@ public final class ReferenceCommand extends Subcommand {
     HelpTopic.ANOMALIES.items().forEach(this::add);
     write("anomalies.md", "Anomalies");
 
+    blocks.add("`ordeal check` finds these kinds of damage in a broker's store.");
+    table("Damage", HelpTopic.DAMAGES);
+    write("damages.md", "Damage to stores");
+
     blocks.add("Ordeal may change these settings. A run has only the changes that it needs.");
-    Map<String, String> changes = new LinkedHashMap<>();
-    HelpTopic.CHANGES.items().forEach(change -> changes.put(change.name(), change.description()));
-    table("Change", changes);
+    table("Change", HelpTopic.CHANGES);
     write("changes.md", "Changed settings");
     return 0;
   }
@@ -90,6 +90,12 @@ public final class ReferenceCommand extends Subcommand {
               }
             });
     table("Target, or attribute and its default", item.terms());
+  }
+
+  private void table(String title, HelpTopic topic) {
+    Map<String, String> rows = new LinkedHashMap<>();
+    topic.items().forEach(item -> rows.put(item.name(), item.description()));
+    table(title, rows);
   }
 
   private void table(String title, Map<String, String> rows) {
