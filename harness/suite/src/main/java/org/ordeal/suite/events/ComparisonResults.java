@@ -219,6 +219,7 @@ public final class ComparisonResults {
     RowStatus status = real.outcome().row;
     String text = real.text();
     List<String> details = new ArrayList<>(real.details());
+    List<String> findings = real.advice();
     EventTrial worst =
         trials(variant, event, true).stream()
             .filter(trial -> trial.result().outcome().verdict != Verdict.UNKNOWN)
@@ -235,13 +236,16 @@ public final class ComparisonResults {
         details.addFirst("The real trial: " + text);
         details.addAll(simulated.details());
         text = "simulated: " + simulated.messages();
+        findings = simulated.advice();
       } else {
         details.add("The worst simulated trial: " + simulated.messages());
       }
     }
     List<Path> evidence =
         shown.stream().flatMap(trial -> Stream.ofNullable(trial.directory())).toList();
-    return new SummaryRow(event.title(), variant, status, text, List.of(), details, evidence);
+    List<String> advice = status == RowStatus.FAIL ? findings : List.of();
+    details.removeAll(advice);
+    return new SummaryRow(event.title(), variant, status, text, advice, details, evidence);
   }
 
   private SummaryRow speedRow(String variant) {

@@ -56,6 +56,17 @@ class ComparisonResultsTest {
   }
 
   @Test
+  void shouldNameTheFindingBelowAFailure() {
+    EventTrial failed = trial("b", REAL, FAIL, 3);
+    Summary summary = results(trial("a", REAL, PASS, 5), failed).summary(SUBJECT);
+
+    assertThat(summary.worstFirst())
+        .filteredOn(row -> !row.advice().isEmpty())
+        .singleElement()
+        .satisfies(row -> assertThat(row.advice()).isEqualTo(failed.result().advice()));
+  }
+
+  @Test
   void shouldNeitherPassNorAdviseWithRunsMissing() {
     Summary summary =
         results(trial("a", REAL, PASS, 0), trial("b", SIMULATED, PASS, 0))
