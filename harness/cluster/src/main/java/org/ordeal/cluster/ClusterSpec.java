@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
@@ -148,6 +149,16 @@ public record ClusterSpec(
   /** Returns whether the servers get the tuning of the harness. */
   public boolean tuned() {
     return !defaults && files.isEmpty();
+  }
+
+  /** Returns the brokers that can be slaves and then serve no reads. */
+  public List<PlannedNode> withoutSlaveReads() {
+    String key = HarnessSetting.SLAVE_READS.key();
+    String unset = String.valueOf(tuned());
+    return members(NodeKind.BROKER).stream()
+        .filter(
+            one -> nodes() > 1 && !Boolean.parseBoolean(properties(one).getOrDefault(key, unset)))
+        .toList();
   }
 
   /** Returns the properties of a node, to which its system adds addresses, paths and the role. */

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,24 @@ class ConfigDiffTest {
     RunPlan plan = plan("replica-reads");
     assertThat(told(plan, "n1").getOrDefault("slaveReadEnable", "false")).isEqualTo(served);
     assertThat(notes(plan)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'',                   '',                    every broker",
+    "slaveReadEnable=true, '',                    'n1, n3'",
+    "slaveReadEnable=true, slaveReadEnable=false, 'n1, n3'",
+    "slaveReadEnable=true, slaveReadEnable=true,  ",
+  })
+  void shouldListSlaveReadsAsChangedOnlyWhereTheyWereOff(
+      String master, String slave, @Nullable String changed) throws IOException {
+    twoMastersTwoSlaves(master, slave);
+    String changes = changes(plan("durability"));
+    if (changed == null) {
+      assertThat(changes).doesNotContain("slave reads");
+    } else {
+      assertThat(changes).contains("in " + changed + ", since replicas are compared: slave reads");
+    }
   }
 
   @Test

@@ -377,12 +377,8 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public void openSlaves(boolean open) {
-    String key = HarnessSetting.SLAVE_READS.key();
-    for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
-      String served = spec().properties(broker).getOrDefault(key, String.valueOf(spec().tuned()));
-      if (spec().nodes() > 1 && !Boolean.parseBoolean(served)) {
-        configure(broker, key + "=" + open);
-      }
+    for (PlannedNode broker : spec().withoutSlaveReads()) {
+      configure(broker, HarnessSetting.SLAVE_READS.key() + "=" + open);
     }
   }
 

@@ -90,7 +90,7 @@ public final class SettingChanges {
   SettingChanges under(Workload workload) {
     add(registersFollowers(spec, traits), HarnessSetting.REGISTRATION);
     boolean grpc = spec.proxies() > 0;
-    add(!spec.tuned() && spec.nodes() > 1, HarnessSetting.FINAL_READ);
+    spec.withoutSlaveReads().forEach(broker -> add(broker, HarnessSetting.FINAL_READ));
     add(true, grpc ? HarnessSetting.GRPC_ATTEMPTS : HarnessSetting.PRODUCERS);
     add(grpc && !spec.defaults(), HarnessSetting.GRPC_BACKOFF);
     boolean tunedGroups = !grpc && !spec.defaults() && workload.holdsMessages();
@@ -175,16 +175,20 @@ public final class SettingChanges {
     for (HarnessSetting row : applies ? List.of(rows) : List.<HarnessSetting>of()) {
       for (PlannedNode node :
           row.kind() == NodeKind.CONTROLLER ? spec.controllers() : spec.members(row.kind())) {
-        Map<String, String> settings = row.settings();
-        settings.keySet().removeAll(spec.properties(node).keySet());
-        settings.forEach(
-            (key, value) ->
-                add(
-                    node,
-                    "%s=%s (was %s)".formatted(key, value, row.apacheDefaults().get(key)),
-                    row.reason()));
+        add(node, row);
       }
     }
+  }
+
+  private void add(PlannedNode node, HarnessSetting row) {
+    Map<String, String> settings = row.settings();
+    settings.keySet().removeAll(spec.properties(node).keySet());
+    settings.forEach(
+        (key, value) ->
+            add(
+                node,
+                "%s=%s (was %s)".formatted(key, value, row.apacheDefaults().get(key)),
+                row.reason()));
   }
 
   private void add(PlannedNode node, String setting, String reason) {
