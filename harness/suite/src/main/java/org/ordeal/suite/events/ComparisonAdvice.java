@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +57,23 @@ record ComparisonAdvice(
         .filter(one -> !one.violated().isEmpty())
         .collect(
             groupingBy(
-                one -> titles(events(one.violated()::contains)),
+                this::anomaliesByEvent,
                 LinkedHashMap::new,
                 mapping(VariantFigures::name, joining(" and "))))
         .entrySet()
         .stream()
         .map(same -> "; %s violated a guarantee (%s)".formatted(same.getValue(), same.getKey()))
         .collect(joining());
+  }
+
+  private String anomaliesByEvent(VariantFigures variant) {
+    return events(variant.violated()::containsKey).stream()
+        .map(
+            event -> {
+              Set<String> names = variant.violated().getOrDefault(event, Set.of());
+              return event.title() + (names.isEmpty() ? "" : ": " + String.join(", ", names));
+            })
+        .collect(joining("; "));
   }
 
   private String choice() {

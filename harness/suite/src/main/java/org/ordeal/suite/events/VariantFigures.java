@@ -1,7 +1,6 @@
 package org.ordeal.suite.events;
 
-import static java.util.stream.Collectors.toUnmodifiableSet;
-
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +16,7 @@ import org.ordeal.reports.timeline.TimeChart;
  *
  * @param real by event; an event without a result is absent
  * @param simulated the same of the simulated trials
- * @param violated the events in which a trial violated a guarantee, by a loss or otherwise
+ * @param violated the events in which a trial violated a guarantee, with the names of the anomalies
  * @param exposure from the acknowledgement of a message until one disk had it, in real runs
  * @param speed null where no real run has measured it
  */
@@ -25,7 +24,7 @@ record VariantFigures(
     String name,
     Map<TestEvent, EventLosses> real,
     Map<TestEvent, EventLosses> simulated,
-    Set<TestEvent> violated,
+    Map<TestEvent, Set<String>> violated,
     TimeChart exposure,
     @Nullable ClusterSpeed speed) {
 
@@ -46,7 +45,13 @@ record VariantFigures(
   static VariantFigures of(String name, List<EventTrial> trials, @Nullable ClusterSpeed speed) {
     Map<TestEvent, EventLosses> real = new TreeMap<>();
     Map<TestEvent, EventLosses> simulated = new TreeMap<>();
+    Map<TestEvent, Set<String>> violated = new TreeMap<>();
     for (EventTrial trial : trials) {
+      if (trial.result().outcome().verdict == Verdict.FAIL) {
+        violated
+            .computeIfAbsent(trial.result().event(), _ -> new LinkedHashSet<>())
+            .addAll(trial.round() == null ? Set.of() : trial.round().violations());
+      }
       if (trial.counts()) {
         long missing = trial.result().missing();
         (trial.simulated() ? simulated : real)
@@ -56,12 +61,6 @@ record VariantFigures(
                 EventLosses::plus);
       }
     }
-    Set<TestEvent> violated =
-        trials.stream()
-            .map(EventTrial::result)
-            .filter(result -> result.outcome().verdict == Verdict.FAIL)
-            .map(EventResult::event)
-            .collect(toUnmodifiableSet());
     return new VariantFigures(name, real, simulated, violated, exposure(trials), speed);
   }
 

@@ -40,7 +40,7 @@ class ComparisonAdviceTest {
             SYNC,
             Map.of(),
             Map.of(KILL, KEPT, POWER_ALL, KEPT),
-            Set.of(KILL),
+            Map.of(KILL, Set.of("unreadable")),
             exposed(0, 0),
             rising);
     var async =
@@ -48,13 +48,13 @@ class ComparisonAdviceTest {
             ASYNC,
             Map.of(),
             Map.of(KILL, KEPT, POWER_ALL, LOST),
-            Set.of(KILL, POWER_ALL),
+            Map.of(KILL, Set.of(), POWER_ALL, Set.of("lost")),
             exposed(990, 400),
             new ClusterSpeed(Warmth.STEADY, 1_254, exposed(1_000, 7)));
 
     assertThat(advice(sync, async))
         .endsWith(
-            "it is about as fast (no steady state); SYNC_FLUSH violated a guarantee (master killed); ASYNC_FLUSH violated a guarantee (master killed, all lose power).");
+            "it is about as fast (no steady state); SYNC_FLUSH violated a guarantee (master killed: unreadable); ASYNC_FLUSH violated a guarantee (master killed; all lose power: lost).");
   }
 
   @Test
@@ -131,7 +131,7 @@ class ComparisonAdviceTest {
   private static VariantFigures variant(
       String name, EventLosses kill, EventLosses power, TimeChart exposure) {
     return new VariantFigures(
-        name, Map.of(), Map.of(KILL, kill, POWER_ALL, power), Set.of(), exposure, null);
+        name, Map.of(), Map.of(KILL, kill, POWER_ALL, power), Map.of(), exposure, null);
   }
 
   private static VariantFigures at(VariantFigures variant, long perSecond, long medianMillis) {

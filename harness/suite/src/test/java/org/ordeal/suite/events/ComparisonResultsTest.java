@@ -50,7 +50,7 @@ class ComparisonResultsTest {
             .summary(SUBJECT);
 
     assertThat(summary.verdict()).isEqualTo(FAIL);
-    assertThat(summary.headline()).endsWith("; b violated a guarantee (all lose power).");
+    assertThat(summary.headline()).endsWith("; b violated a guarantee (all lose power: lost).");
     assertThat(summary.worstFirst().getFirst().scope()).isEqualTo("b");
     assertThat(summary.worstFirst().getFirst().text()).startsWith("simulated: ");
   }
