@@ -79,7 +79,7 @@ case "${1:-}" in
     done | series "$THREADS"
     ;;
   findings)
-    awk '/^- id: / { id = $3 } /^ +run:/ { print id }' "$root"/harness/*/src/main/resources/org/ordeal/*/findings/findings.yaml |
+    awk '/^- id: / { id = $3 } /^ +run:/ { print id }' "$root"/harness/*/src/main/resources/org/ordeal/findings/findings.yaml |
       while read -r id; do seeds "${2:-1}" "--spec=defect:$id --runtime=simulation"; done | series "$THREADS"
     ;;
   repairs)

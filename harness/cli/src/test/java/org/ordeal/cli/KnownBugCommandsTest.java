@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.suite.Testbed;
-import org.ordeal.verdict.findings.KnownDefects;
 
 class KnownBugCommandsTest {
 

@@ -63,6 +63,8 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.DiskRecord;
+import org.ordeal.findings.ImageEvidence;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Obligations;
@@ -81,8 +83,6 @@ import org.ordeal.model.store.PrivateDirectory;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.run.Progress;
-import org.ordeal.verdict.findings.ImageEvidence;
-import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * One exploration, or the repetition of one of its images. For one use, by one thread; an interrupt

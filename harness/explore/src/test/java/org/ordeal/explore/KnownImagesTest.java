@@ -15,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.faults.disk.FileClass;
+import org.ordeal.findings.ImageEvidence;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -25,8 +27,6 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.store.Documents;
-import org.ordeal.verdict.findings.ImageEvidence;
-import org.ordeal.verdict.findings.KnownDefects;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The known cases are groups of real explorations of 5.5.1; the new ones are near misses. */

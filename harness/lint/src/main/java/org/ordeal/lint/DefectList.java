@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ordeal.findings.KnownDefect;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.verdict.findings.KnownDefect;
-import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Names the known defects that fit a release and its brokers' settings. Thread-safe.

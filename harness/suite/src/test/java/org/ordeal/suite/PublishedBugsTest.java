@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.model.configuration.KnownKeys;
-import org.ordeal.verdict.findings.KnownDefects;
 
 class PublishedBugsTest {
   @Test

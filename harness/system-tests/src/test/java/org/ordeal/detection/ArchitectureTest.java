@@ -75,7 +75,7 @@ class ArchitectureTest {
   }
 
   private static String moduleOf(JavaClass type) {
-    return type.getName().split("\\.")[2];
+    return type.getName().split("\\.")[2].replace("findings", "verdict");
   }
 
   @Test
@@ -122,7 +122,7 @@ class ArchitectureTest {
         .doNotHaveSimpleName("DefectLabels")
         .should()
         .dependOnClassesThat()
-        .haveNameMatching("org\\.ordeal\\.verdict\\.findings\\..*|.*DefectMatch")
+        .haveNameMatching("org\\.ordeal\\.findings\\..*|.*DefectMatch")
         .check(HARNESS);
   }
 

@@ -18,6 +18,8 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
+import org.ordeal.findings.KnownDefect;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.anomaly.DamageKind;
@@ -25,8 +27,6 @@ import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.runner.plan.CompoundFault;
-import org.ordeal.verdict.findings.KnownDefect;
-import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.workloads.Workloads;
 
 /** A kind of name that commands take or print. Each thing describes itself, plug-ins too. */

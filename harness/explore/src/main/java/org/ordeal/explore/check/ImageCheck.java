@@ -1,13 +1,13 @@
 package org.ordeal.explore.check;
 
 import static org.ordeal.explore.check.RecordedLoad.QUEUE_FILE_BYTES;
+import static org.ordeal.findings.AffectedMessage.isTorn;
 import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
 import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 import static org.ordeal.history.Obligations.ObligationState.UNTESTED;
 import static org.ordeal.history.Obligations.ObligationState.VIOLATED;
 import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 import static org.ordeal.history.anomaly.DamageKind.TORN_ENTRY;
-import static org.ordeal.verdict.findings.AffectedMessage.isTorn;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -28,9 +28,9 @@ import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 import org.ordeal.faults.disk.trace.Page;
+import org.ordeal.findings.ImageEvidence;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
-import org.ordeal.verdict.findings.ImageEvidence;
 
 /** An image by the rules of the fault disk. */
 record Crash(Recording recording, CrashPoint point, CrashImage image) implements Image {

@@ -23,10 +23,10 @@ import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.search.Image.MissingWrite;
 import org.ordeal.explore.search.Shrinker.Shrunk;
+import org.ordeal.findings.ImageEvidence;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.verdict.findings.ImageEvidence;
 
 /**
  * The failing images, grouped by anomaly and cause. The helper proposes groups, and only the

@@ -6,7 +6,7 @@ import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.recovery.Recoverer.StoreFiles;
 import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.faults.disk.FileClass;
-import org.ordeal.verdict.findings.ImageEvidence;
+import org.ordeal.findings.ImageEvidence;
 
 /** A store that a power loss could leave. Immutable. */
 public interface Image extends StoreFiles {

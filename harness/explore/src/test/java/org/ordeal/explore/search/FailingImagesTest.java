@@ -24,6 +24,7 @@ import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.explore.search.Image.MissingWrite;
 import org.ordeal.faults.disk.FileClass;
+import org.ordeal.findings.ImageEvidence;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results.DefectMatch;
@@ -31,7 +32,6 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
-import org.ordeal.verdict.findings.ImageEvidence;
 
 class FailingImagesTest {
 

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.verdict.guarantee.FaultImpact;
 import org.ordeal.verdict.guarantee.Guarantees;
 

@@ -3,6 +3,7 @@ package org.ordeal.lint.rules;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.PropertyValues;
@@ -16,7 +17,6 @@ import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.StorePaths;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.UntestedFeature;
-import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Settings that guarantee more than they keep: flush modes that have no effect, synchronous

@@ -15,10 +15,10 @@ import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.findings.Traces;
 import org.ordeal.history.ClusterEvent.LinksProbed;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.runner.nemesis.NemesisJournal;
-import org.ordeal.verdict.findings.Traces;
 
 /**
  * Rules out the harness before an unrecovered node counts against the system. The harness is in

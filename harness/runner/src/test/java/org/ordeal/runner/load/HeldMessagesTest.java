@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.findings.Traces;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.typed.History;
-import org.ordeal.verdict.findings.Traces;
 
 class HeldMessagesTest {
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.NodeFile;
@@ -18,7 +19,6 @@ import org.ordeal.model.run.RunSpec.Rollout;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.suite.Testbed;
-import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * A change of settings against the harm that a test saw. It has the settings that the table of

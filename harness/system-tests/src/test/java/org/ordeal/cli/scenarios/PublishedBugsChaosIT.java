@@ -13,11 +13,11 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.cli.CommandRun;
+import org.ordeal.findings.KnownDefect;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.findings.KnownDefect;
-import org.ordeal.verdict.findings.KnownDefects;
 
 /** Each published bug shows on the release that has it, and not on the release that has not. */
 @EnabledIfSystemProperty(

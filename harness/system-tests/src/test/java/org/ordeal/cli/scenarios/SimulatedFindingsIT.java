@@ -11,9 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.cli.CommandRun;
+import org.ordeal.findings.KnownDefect;
+import org.ordeal.findings.KnownDefects;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.findings.KnownDefect;
-import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Each finding that the simulation has shown stays reproducible. {@code -Dordeal.findings=PATTERN}

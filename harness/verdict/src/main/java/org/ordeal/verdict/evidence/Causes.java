@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.findings.Recognizer;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -42,7 +43,6 @@ import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.History;
 import org.ordeal.verdict.evidence.Accounts.Violation;
-import org.ordeal.verdict.findings.Recognizer;
 
 /**
  * Groups the anomalies of failed checks into failures, a sentence each. Missing messages are

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.availability.HistorySketch;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.findings.Recognizer;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -37,7 +38,6 @@ import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
-import org.ordeal.verdict.findings.Recognizer;
 
 /** Tests the sentences of cause and effect that a verdict begins with. */
 class CausesTest {

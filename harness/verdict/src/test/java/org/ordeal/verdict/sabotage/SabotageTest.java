@@ -30,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.findings.KnownDefects;
+import org.ordeal.findings.Recognizer;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
@@ -38,8 +40,6 @@ import org.ordeal.history.text.StableJson;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
-import org.ordeal.verdict.findings.KnownDefects;
-import org.ordeal.verdict.findings.Recognizer;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 

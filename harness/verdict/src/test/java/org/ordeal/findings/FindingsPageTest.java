@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.findings.DefectAssessment.DefectHarm;
+import org.ordeal.findings.DefectAssessment.Likelihood;
+import org.ordeal.findings.DefectAssessment.UpstreamStatus;
+import org.ordeal.findings.KnownDefect.DefectScope;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.findings.DefectAssessment.DefectHarm;
-import org.ordeal.verdict.findings.DefectAssessment.Likelihood;
-import org.ordeal.verdict.findings.DefectAssessment.UpstreamStatus;
-import org.ordeal.verdict.findings.KnownDefect.DefectScope;
 
 /** Generates the parts of the findings' pages that lie between marks, and notices a stale page. */
 class FindingsPageTest {

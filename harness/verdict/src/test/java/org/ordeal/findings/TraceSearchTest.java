@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import java.util.List;
 import java.util.regex.Pattern;

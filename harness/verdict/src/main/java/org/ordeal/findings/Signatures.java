@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import static java.lang.Long.parseLong;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

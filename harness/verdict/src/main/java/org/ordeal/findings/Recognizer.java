@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.findings.Signatures.RunFailure;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
@@ -21,7 +22,6 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.verdict.findings.Signatures.RunFailure;
 
 /**
  * Recognises the known defects in one run. A failure is a defect only if every one of its

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.Collections;

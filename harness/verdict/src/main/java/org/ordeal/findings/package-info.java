@@ -7,6 +7,6 @@
  * fits. A name can change which fault is blamed, and so the row of a gate.
  */
 @NullMarked
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.ordeal.findings.Signatures.RunFailure;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.verdict.findings.Signatures.RunFailure;
 
 /** The words that known defects leave in the log files of a node. Thread-safe. */
 public final class Traces {

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.findings;
+package org.ordeal.findings;
 
 import static org.ordeal.history.FaultTraits.Trait.STOPS_CLEANLY;
 import static org.ordeal.history.messaging.DeliveryOperations.delayMillis;
