@@ -91,7 +91,7 @@ class LintTest {
         "'mapedFileSizeCommitLog=1\n'           | mapedFileSizeCommitLog | NOTE | RocketMQ 4.4.0 only",
         "'listenPort=70000\n'                   | listenPort          | ERROR   | out of range",
         "'diskMaxUsedSpaceRatio=99\n'           | diskMaxUsedSpaceRatio | WARNING | nearest bound",
-        "'defaultTopicQueueNums=3000000000\n'   | defaultTopicQueueNums | ERROR | no whole number",
+        "'defaultTopicQueueNums=3000000000\n'   | defaultTopicQueueNums | ERROR | too large",
         "'deleteWhen=25\n'                      | deleteWhen          | ERROR   | no hour",
         "'maxMessageSize=2000000000\n'          | maxMessageSize      | ERROR   | commit log holds",
         "'enableControllerMode=true\n"

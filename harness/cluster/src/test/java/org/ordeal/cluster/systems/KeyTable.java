@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.eclipse.aether.resolution.DependencyResolutionException;
+import org.ordeal.model.configuration.KnownKeys;
 
 /**
  * Writes {@code keys.tsv}, the table of configuration keys that {@code ordeal lint} reads.
@@ -147,13 +148,8 @@ public final class KeyTable {
 
   /** Returns the parser that RocketMQ chooses; empty for a setter that it passes over. */
   private static String type(Class<?> parameter) {
-    return switch (parameter.getSimpleName()) {
-      case "int", "Integer" -> "int";
-      case "long", "Long" -> "long";
-      case "double", "Double", "float", "Float" -> "decimal";
-      case "boolean", "Boolean" -> "boolean";
-      case "String" -> "text";
-      default -> "";
-    };
+    return KnownKeys.Type.ofParameter(parameter.getSimpleName())
+        .map(type -> type.name().toLowerCase(Locale.ROOT))
+        .orElse("");
   }
 }

@@ -1,6 +1,5 @@
 package org.ordeal.lint.rules;
 
-import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -105,20 +104,7 @@ record ValueRules(KnownKeys keys, String version) implements Rule {
           "Remove the blanks.");
       return;
     }
-    if (!parses(type, value)) {
-      report.error(
-          entry,
-          "is '%s', which is no %s: RocketMQ silently uses %s."
-              .formatted(
-                  value,
-                  switch (type) {
-                    case BOOLEAN -> "true or false";
-                    case INT, LONG -> "whole number";
-                    case DECIMAL, TEXT -> "number";
-                  },
-                  type == KnownKeys.Type.BOOLEAN ? "false" : "its default"),
-          "Correct the value.");
-    }
+    type.problem(value).ifPresent(problem -> report.error(entry, problem, "Correct the value."));
     if (ADDRESS_LISTS.contains(entry.key()) && value.contains(",")) {
       report.error(
           entry,
@@ -267,19 +253,5 @@ record ValueRules(KnownKeys keys, String version) implements Rule {
         "is no key that RocketMQ %s to %s knows here: it is passed over in silence."
             .formatted(keys.oldest(), keys.newest()),
         advice);
-  }
-
-  private static boolean parses(KnownKeys.Type type, String value) {
-    return switch (type) {
-      case TEXT -> true;
-      case BOOLEAN -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
-      case INT -> fits(value, Integer.SIZE);
-      case LONG -> fits(value, Long.SIZE);
-      case DECIMAL -> value.matches("[+-]?[0-9]+(\\.[0-9]+)?");
-    };
-  }
-
-  private static boolean fits(String value, int bits) {
-    return value.matches("[+-]?\\d+") && new BigInteger(value).bitLength() < bits;
   }
 }

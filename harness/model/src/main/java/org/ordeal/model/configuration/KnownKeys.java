@@ -1,5 +1,6 @@
 package org.ordeal.model.configuration;
 
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -40,11 +41,58 @@ public final class KnownKeys {
 
   /** The ways in which a value is parsed. */
   public enum Type {
-    BOOLEAN,
-    INT,
-    LONG,
-    DECIMAL,
-    TEXT
+    BOOLEAN("true or false"),
+    INT("whole number"),
+    LONG("whole number"),
+    DECIMAL("number"),
+    TEXT("text");
+
+    private final String expected;
+
+    Type(String expected) {
+      this.expected = expected;
+    }
+
+    /** Returns the parser for the parameter of a setter; empty where RocketMQ skips the setter. */
+    public static Optional<Type> ofParameter(String simpleName) {
+      return switch (simpleName) {
+        case "int", "Integer" -> Optional.of(INT);
+        case "long", "Long" -> Optional.of(LONG);
+        case "double", "Double", "float", "Float" -> Optional.of(DECIMAL);
+        case "boolean", "Boolean" -> Optional.of(BOOLEAN);
+        case "String" -> Optional.of(TEXT);
+        default -> Optional.empty();
+      };
+    }
+
+    /** Returns whether RocketMQ reads a value as it is written. */
+    public boolean parses(String value) {
+      return switch (this) {
+        case TEXT -> true;
+        case BOOLEAN -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
+        case INT -> fits(value, Integer.SIZE);
+        case LONG -> fits(value, Long.SIZE);
+        case DECIMAL -> value.matches("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?[fFdD]?");
+      };
+    }
+
+    /** Returns the rest of a sentence that begins with the key, if a value does not parse. */
+    public Optional<String> problem(String value) {
+      if (parses(value)) {
+        return Optional.empty();
+      }
+      boolean overflows = this != BOOLEAN && value.matches("[+-]?\\d+");
+      return Optional.of(
+          "is '%s', which is %s: RocketMQ silently uses %s."
+              .formatted(
+                  value,
+                  overflows ? "too large" : "no " + expected,
+                  this == BOOLEAN ? "false" : "its default"));
+    }
+
+    private static boolean fits(String value, int bits) {
+      return value.matches("[+-]?\\d+") && new BigInteger(value).bitLength() < bits;
+    }
   }
 
   /**
@@ -103,6 +151,11 @@ public final class KnownKeys {
   /** Returns whether a process of some version takes a key from its file. */
   public boolean knows(ServerKind kind, String name) {
     return key(kind, name) != null;
+  }
+
+  /** Returns whether a key is reserved for the reference broker. */
+  public static boolean isOfReference(String name) {
+    return name.startsWith(OWN);
   }
 
   /** Returns the keys that a process of any version takes from its file. */
@@ -177,7 +230,7 @@ public final class KnownKeys {
    * controller in it.
    */
   public @Nullable Key key(ServerKind kind, String name) {
-    if (name.startsWith(OWN)) {
+    if (isOfReference(name)) {
       return new Key(Type.TEXT, oldest(), newest());
     }
     Key key = table(kind).get(name);
