@@ -9,7 +9,6 @@ import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
-import org.ordeal.model.configuration.KnownKeys.Type;
 import org.ordeal.model.failure.Suggestions;
 
 /**
@@ -24,7 +23,7 @@ public final class BuildKeys {
   private final ConfigurationClasses classes;
 
   /** Empty where the build has no classes of Apache's; the table of releases decides then. */
-  private final Map<String, Type> declared;
+  private final Map<String, KnownKeys.Type> declared;
 
   BuildKeys(String name, String release, boolean reference, List<Path> classPath) {
     this.name = name;
@@ -61,7 +60,7 @@ public final class BuildKeys {
           "%s is no key, since it has an '='. In YAML, write %s."
               .formatted(key, key.replaceFirst("\\s*=\\s*", ": ")));
     }
-    Optional<Type> type = type(KnownKeys.spelling(release, key));
+    Optional<KnownKeys.Type> type = type(KnownKeys.spelling(release, key));
     if (type.isPresent()) {
       return type.get().problem(value).map(problem -> key + " " + problem);
     }
@@ -82,7 +81,7 @@ public final class BuildKeys {
                 nearest.map(" Did you mean %s?"::formatted).orElse("")));
   }
 
-  private Optional<Type> type(String key) {
+  private Optional<KnownKeys.Type> type(String key) {
     if (declared.isEmpty()) {
       return inTable(key)
           .filter(known -> release.isEmpty() || !table.lacks(release, known))

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.ordeal.model.configuration.KnownKeys.Type;
+import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.FileTree;
 
@@ -51,7 +51,7 @@ record ConfigurationClasses(List<Path> classPath) {
   }
 
   /** Returns the keys of brokers, NameServers and controllers. */
-  Map<String, Type> keysOfServers() {
+  Map<String, KnownKeys.Type> keysOfServers() {
     return keys(OF_SERVERS);
   }
 
@@ -59,7 +59,7 @@ record ConfigurationClasses(List<Path> classPath) {
    * Returns the keys of all configuration classes that some code fills from the file, such as those
    * of a store's plug-in. Reads every class, which takes a second or two.
    */
-  Map<String, Type> keysOfExtensions() {
+  Map<String, KnownKeys.Type> keysOfExtensions() {
     Set<String> filled = new HashSet<>();
     forEachRoot(
         root -> {
@@ -84,7 +84,7 @@ record ConfigurationClasses(List<Path> classPath) {
     }
   }
 
-  private Map<String, Type> keys(Collection<String> classNames) {
+  private Map<String, KnownKeys.Type> keys(Collection<String> classNames) {
     Map<String, ClassModel> found = new HashMap<>();
     forEachRoot(
         root -> {
@@ -101,21 +101,23 @@ record ConfigurationClasses(List<Path> classPath) {
             .map(ClassEntry::asInternalName)
             .filter(name -> !name.startsWith("java/") && !classNames.contains(name))
             .toList();
-    Map<String, Type> keys = new HashMap<>(parents.isEmpty() ? Map.of() : keys(parents));
+    Map<String, KnownKeys.Type> keys = new HashMap<>(parents.isEmpty() ? Map.of() : keys(parents));
     found.values().forEach(type -> type.methods().forEach(method -> addSetter(method, keys)));
     return keys;
   }
 
-  private static void addSetter(MethodModel method, Map<String, Type> keys) {
+  private static void addSetter(MethodModel method, Map<String, KnownKeys.Type> keys) {
     String name = method.methodName().stringValue();
     if (name.matches("set.+")
         && method.flags().has(AccessFlag.PUBLIC)
         && method.methodTypeSymbol().parameterCount() == 1) {
       String key = Character.toLowerCase(name.charAt(3)) + name.substring(4);
       // If setters of one name have different types, some setter may parse any value.
-      Type.ofParameter(method.methodTypeSymbol().parameterType(0).displayName())
+      KnownKeys.Type.ofParameter(method.methodTypeSymbol().parameterType(0).displayName())
           .ifPresent(
-              type -> keys.merge(key, type, (first, next) -> first == next ? first : Type.TEXT));
+              type ->
+                  keys.merge(
+                      key, type, (first, next) -> first == next ? first : KnownKeys.Type.TEXT));
     }
   }
 
