@@ -44,6 +44,7 @@
     <module>harness/model</module>
     <module>reports</module>
     <module>harness/verdict</module>
+    <module>harness/findings</module>
     <module>harness/gate</module>
     <module>harness/simulation</module>
     <module>harness/cluster</module>

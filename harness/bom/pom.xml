@@ -151,6 +151,11 @@
       </dependency>
       <dependency>
         <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-findings</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-workloads</artifactId>
         <version>${project.version}</version>
       </dependency>

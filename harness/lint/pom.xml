@@ -20,6 +20,10 @@
       <artifactId>ordeal-verdict</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-findings</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>

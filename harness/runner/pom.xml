@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-findings</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
       <artifactId>ordeal-reports</artifactId>
     </dependency>
     <dependency>
