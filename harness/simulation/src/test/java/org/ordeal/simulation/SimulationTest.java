@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.scenes.NetworkScenes;
+import org.ordeal.scenes.PairScenes;
 import org.ordeal.scenes.ThreadScenes;
 import org.ordeal.simulation.SimulatingJvm.Played;
 
@@ -102,6 +104,33 @@ class SimulationTest {
     }
     assertThat(other.result()).isNotEqualTo(warm.result());
     assertThat(other.fingerprint()).isNotEqualTo(warm.fingerprint());
+  }
+
+  @Test
+  void shouldGiveAChangedBuildTheSameTimesAndRandomNumbers() throws IOException {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      String[] baseline = jvm.play(PairScenes.class, "baseline", seed).result().split(" ");
+      String[] changed = jvm.play(PairScenes.class, "changedBuild", seed).result().split(" ");
+
+      assertThat(IntStream.range(0, baseline.length).filter(i -> baseline[i].equals(changed[i])))
+          .as("equal answers with seed %d", seed)
+          .hasSizeGreaterThan(190);
+    }
+  }
+
+  @Test
+  void shouldShowATaskOnItsWayToAPool() throws IOException {
+    int seen = 0;
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      seen += Integer.parseInt(jvm.play(PairScenes.class, "seeAHandOver", seed).result());
+    }
+    assertThat(seen).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"parkAfterASleep, true false", "paceALoad, true"})
+  void shouldWaitAsLongAsAMachineDoes(String scene, String result) throws IOException {
+    assertResult(PairScenes.class, scene, result);
   }
 
   @Test

@@ -41,15 +41,22 @@ public final class LoadGenerator {
 
   private static final Logger log = LoggerFactory.getLogger(LoadGenerator.class);
 
-  private record Due(LoadStep step, long atNanos) {}
+  /** A step, and its number within the load. */
+  private record Due(LoadStep step, long atNanos, long turn) {}
 
   /** Wakes a process that waits for an operation, at the end of the load. */
-  private static final Due END = new Due(_ -> {}, 0);
+  private static final Due END = new Due(_ -> {}, 0, 0);
 
   private final Recorder recorder;
   private final Request.Load load;
   private final Traffic traffic;
   private final boolean closed;
+
+  /** Begins the values of this load's steps. */
+  private final int owner;
+
+  /** Steps that the pacer has handed out. */
+  private long turns;
 
   /** Operations that a closed load has yet to hand to its processes. */
   private long remaining = Long.MAX_VALUE;
@@ -71,6 +78,7 @@ public final class LoadGenerator {
     this.ratePerSecond = load.ratePerSecond();
     this.traffic = traffic;
     this.closed = closed;
+    this.owner = recorder.takeNumber();
     this.pacer =
         Thread.ofPlatform().daemon().name("pacer").unstarted(closed ? this::keepBusy : this::pace);
   }
@@ -144,7 +152,7 @@ public final class LoadGenerator {
       }
       LaneStep next = traffic.next();
       if (!stopped) {
-        lanes.get(next.lane()).add(new Due(next.step(), due));
+        lanes.get(next.lane()).add(new Due(next.step(), due, turns++));
       }
     }
     pacing = false;
@@ -161,7 +169,7 @@ public final class LoadGenerator {
           taken =
               lanes
                   .get(next.lane())
-                  .offer(new Due(next.step(), recorder.now()), 100, TimeUnit.MILLISECONDS);
+                  .offer(new Due(next.step(), recorder.now(), turns++), 100, TimeUnit.MILLISECONDS);
         }
       }
     } catch (InterruptedException e) {
@@ -190,6 +198,7 @@ public final class LoadGenerator {
         continue;
       }
       process.due(due.atNanos);
+      process.nameNextValue(owner, due.turn);
       if (!attempt(due.step, process)) {
         return;
       }

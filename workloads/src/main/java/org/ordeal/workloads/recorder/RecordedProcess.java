@@ -16,6 +16,7 @@ public final class RecordedProcess {
   private final Tally tally;
   private int number;
   private int values;
+  private @Nullable String nextValue;
 
   private long intended = -1;
   private @Nullable String openF;
@@ -32,7 +33,19 @@ public final class RecordedProcess {
    * sequence, such as {@code 297#19}.
    */
   public String uniqueValue() {
-    return number + "#" + values++;
+    String value = nextValue == null ? number + "#" + values++ : nextValue;
+    nextValue = null;
+    return value;
+  }
+
+  /**
+   * Names the next value by a step's turn in its load. A message follows from its value, so a seed
+   * then gives the same messages whichever process gets the step.
+   *
+   * @param owner a process number that only this load uses
+   */
+  public void nameNextValue(int owner, long turn) {
+    nextValue = owner + "#" + turn;
   }
 
   /**

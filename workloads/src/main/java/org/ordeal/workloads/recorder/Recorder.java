@@ -80,7 +80,8 @@ public final class Recorder implements AutoCloseable {
     return new RecordedProcess(this, takeNumber(), tally);
   }
 
-  int takeNumber() {
+  /** Returns a process number that nobody else of the run gets. */
+  public int takeNumber() {
     int number = nextProcess.getAndIncrement();
     if (number >= endProcess) {
       throw new IllegalStateException(

@@ -119,7 +119,8 @@ final class SharedCutTrial {
         firstFailure = Math.min(firstFailure, writer.failureEnded - origin);
       }
     }
-    boolean one = lastSuccess < firstFailure;
+    // Equal readings show no order: in a simulation, code takes no time.
+    boolean one = lastSuccess <= firstFailure;
     return new SelfTestStep(
         System.nanoTime(),
         one,

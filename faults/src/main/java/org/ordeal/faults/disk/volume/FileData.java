@@ -475,7 +475,7 @@ final class FileData {
           if (!dirty) {
             return;
           }
-          PagePart part = survivors.generate();
+          PagePart part = survivors.generate(page);
           int from = part.from();
           int to = (int) Math.min(part.to(), limit - page * PAGE);
           if (from < to) {

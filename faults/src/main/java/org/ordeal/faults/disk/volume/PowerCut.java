@@ -21,11 +21,18 @@ public final class PowerCut {
   private static final int SECTORS = PagePool.PAGE / SECTOR;
 
   private final PowerLoss spec;
-  private final SplittableRandom random;
 
   private PowerCut(PowerLoss spec) {
     this.spec = spec;
-    this.random = new SplittableRandom(spec.seed());
+  }
+
+  /**
+   * Returns the random numbers of one decision about a disk or a file. One more unsynced page or
+   * file, as in another build, then changes the fate of no other.
+   */
+  private RandomGenerator randomFor(String subject, long position) {
+    long ofSubject = new SplittableRandom(spec.seed() + subject.hashCode()).nextLong();
+    return new SplittableRandom(ofSubject + position);
   }
 
   /** A volume and how it is called. */
@@ -62,8 +69,9 @@ public final class PowerCut {
     Volume volume = target.volume();
     try (var _ = Volume.hold(volume.names)) {
       long pending = volume.pendingMetadata();
+      RandomGenerator random = randomFor(target.disk(), 0);
       if (random.nextDouble() < spec.keepMetadata()) {
-        keepMetadata(volume);
+        keepMetadata(volume, random);
       }
       MetadataMode mode = volume.settings.metadata();
       boolean growth = mayGrow(mode, volume.durability().onlyGrowthPending());
@@ -76,7 +84,7 @@ public final class PowerCut {
       files.removeIf(inode -> !inode.isRegular());
       files.sort(Comparator.comparingLong(Inode::id));
       for (Inode inode : files) {
-        file(volume, inode, growth, tally);
+        file(target, inode, growth, tally);
       }
       volume.forget();
       return new Loss(
@@ -108,7 +116,7 @@ public final class PowerCut {
   }
 
   /** A commit that happened to run before the lights went out. */
-  private void keepMetadata(Volume volume) throws IOException {
+  private void keepMetadata(Volume volume, RandomGenerator random) throws IOException {
     PendingMetadata pending = volume.durability().pending();
     if (volume.settings.metadata().journaled()) {
       PendingMetadata.Commit chosen = pending.upTo(random.nextInt(pending.changes().size() + 1));
@@ -137,8 +145,9 @@ public final class PowerCut {
     }
   }
 
-  private void file(Volume volume, Inode inode, boolean growth, PageCounts tally)
+  private void file(NamedVolume target, Inode inode, boolean growth, PageCounts tally)
       throws IOException {
+    Volume volume = target.volume();
     FileData data = inode.file();
     boolean durable = !inode.durableNames.isEmpty();
     int dirty = data.dirtyPages();
@@ -146,7 +155,7 @@ public final class PowerCut {
     long firstLost = durable ? -1 : 0;
     if (data.pages() > 0 && durable) {
       volume.tree.open(inode);
-      Survivors survivors = new Survivors();
+      Survivors survivors = new Survivors(target.disk() + "/" + volume.path(inode));
       if (dirty > 0 && spec.keepData() > 0) {
         data.cut(survivors, growth);
       }
@@ -182,11 +191,16 @@ public final class PowerCut {
 
   /** Chooses and counts what survives of the pages of one file. */
   final class Survivors {
+    private final String file;
     private long kept;
     private long torn;
 
-    PagePart generate() {
-      return PagePart.generate(random, spec.keepData(), spec.torn());
+    Survivors(String file) {
+      this.file = file;
+    }
+
+    PagePart generate(long page) {
+      return PagePart.generate(randomFor(file, page), spec.keepData(), spec.torn());
     }
 
     /** Notes that some of a page survived. */

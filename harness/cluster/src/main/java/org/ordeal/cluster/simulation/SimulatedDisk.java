@@ -25,6 +25,7 @@ import org.ordeal.faults.disk.volume.Volume;
 import org.ordeal.simulation.files.DiskModel;
 import org.ordeal.simulation.files.Mounts;
 import org.ordeal.simulation.kernel.Dice;
+import org.ordeal.simulation.kernel.Keys;
 import org.ordeal.simulation.kernel.SimulatedThread;
 
 /**
@@ -48,6 +49,7 @@ final class SimulatedDisk implements DiskModel, DiskMount {
   private final DiskCalls calls;
   private final PageCache cache;
   private final Dice dice;
+  private final long key;
   private final long meanSyncNanos;
   private final Thread writeBack;
 
@@ -68,8 +70,9 @@ final class SimulatedDisk implements DiskModel, DiskMount {
     this.toxics = toxics;
     this.calls = new DiskCalls(volume, toxics);
     this.cache = new PageCache(volume, mountPoint, options.backing());
-    this.dice = new Dice(SimulatedThread.caller().kernel().seed(), "disk " + options.name());
-    this.meanSyncNanos = dice.magnitude(200_000, 12_000_000);
+    this.dice = SimulatedThread.caller().kernel().dice();
+    this.key = Keys.of("disk " + options.name());
+    this.meanSyncNanos = Dice.magnitude(dice.roll(key), 200_000, 12_000_000);
     Mounts.present().mount(mountPoint, this);
     this.writeBack = Thread.ofPlatform().name("mapped write-back").start(this::handOverInTime);
   }
@@ -191,7 +194,7 @@ final class SimulatedDisk implements DiskModel, DiskMount {
                   ? existing(path)
                   : make(path, REGULAR_FILE);
           volume.contents().opened(inode);
-          return new VolumeFile(inode);
+          return new VolumeFile(inode, Keys.of(key, Keys.of(path)));
         });
   }
 
@@ -280,8 +283,11 @@ final class SimulatedDisk implements DiskModel, DiskMount {
     private final Inode inode;
     private final long epoch = volume.epoch();
 
-    VolumeFile(Inode inode) {
+    private final long fileKey;
+
+    VolumeFile(Inode inode, long fileKey) {
       this.inode = inode;
+      this.fileKey = fileKey;
     }
 
     @Override
@@ -357,8 +363,8 @@ final class SimulatedDisk implements DiskModel, DiskMount {
         throw late;
       }
       SimulatedThread caller = SimulatedThread.caller();
-      long halfNanos = dice.around(meanSyncNanos) / 2;
-      caller.delay(halfNanos);
+      long syncNanos = dice.delay(fileKey, caller.kernel().nanos(), meanSyncNanos);
+      caller.delay(syncNanos / 2);
       Runnable afterwards = admit(inode.isDirectory() ? IoKind.FSYNC_DIRECTORY : IoKind.FSYNC, 0);
       calls.perform(
           epoch,
@@ -368,7 +374,7 @@ final class SimulatedDisk implements DiskModel, DiskMount {
             return true;
           });
       calls.finish();
-      caller.delay(halfNanos);
+      caller.delay(syncNanos - syncNanos / 2);
     }
 
     @Override

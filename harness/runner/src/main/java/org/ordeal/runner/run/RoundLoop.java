@@ -123,6 +123,7 @@ record RoundLoop(
       if (program != null) {
         program.beforeFault();
       }
+      awaitStartTime(steps);
       facts.roundBegins(first, faults.size(), plan.guarantee(plan.timetable().alone(round)));
       // Lost disks keep their whole distance, or a guarantee would take two of them for one.
       if (plan.request().faults().mixed()
@@ -169,6 +170,12 @@ record RoundLoop(
       awaitPlannedEnd();
       facts.recovered(recovery.await(timeout())); // a node may have ended meanwhile
     }
+  }
+
+  private void awaitStartTime(FaultRound round) throws InterruptedException {
+    long now = clock.nanos();
+    long start = new StartTimes(plan).ofRound(now, startNanos + round.startMillis() * 1_000_000);
+    clock.sleep(Duration.ofNanos(start - now));
   }
 
   private void awaitHealed(int round, boolean hurried) throws InterruptedException {

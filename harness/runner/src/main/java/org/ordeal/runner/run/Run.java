@@ -477,7 +477,7 @@ public final class Run {
       nemesis.watchPreconditions(cluster, fleet.directories(), logs);
       progress.phase("load");
       int processes = plan.workload().defaults().processesPerQueue();
-      long begin = cluster.nanos() + LEAD_NANOS;
+      long begin = new StartTimes(plan).ofLoad(cluster.nanos() + LEAD_NANOS);
       Request.Load order =
           plan.load(layout, plan.request().seed(), rate, processes, begin, longestLoadMillis());
       fleet.onHold(held -> journal.write(new LoadPaused(held)));

@@ -6,11 +6,14 @@ import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.simulation.files.DiskModel.DiskError;
 import org.ordeal.simulation.files.DiskModel.DiskFile;
+import org.ordeal.simulation.kernel.Keys;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.SimulatedThread;
 
 /** A descriptor of a file of the trial. It is closed with its process. */
 public final class OpenFile {
+
+  private static final long WRITE = Keys.of("write to a file");
 
   /** Stands for the position of the descriptor. */
   public static final long AT_POSITION = -1;
@@ -54,7 +57,7 @@ public final class OpenFile {
       real.write(0, (int) bytes.byteSize());
       return (int) bytes.byteSize();
     }
-    caller.kernel().mayPreempt(caller);
+    caller.kernel().mayPreempt(caller, WRITE);
 
     int done = 0;
     // As on Linux, only an error makes a write short. Programs rely on that.

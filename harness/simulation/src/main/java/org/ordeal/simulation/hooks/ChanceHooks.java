@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import org.ordeal.simulation.kernel.Kernel;
+import org.ordeal.simulation.kernel.Keys;
 import org.ordeal.simulation.kernel.SimulatedThread;
 
 /**
@@ -75,9 +76,15 @@ public final class ChanceHooks {
     return hash;
   }
 
+  /** Seeds a {@link Random} by the class that makes it, whichever thread does so, and whenever. */
   @Diverts(value = "java/util/Random.seedUniquifier", when = "inside")
   public static long newSeed() {
-    return ThreadLocalRandom.current().nextLong();
+    SimulatedThread thread = SimulatedThread.caller();
+    if (thread.runsOnce()) {
+      return ThreadLocalRandom.current().nextLong();
+    }
+    long seed = thread.kernel().dice().rollNext(Keys.of(thread.process().key(), Keys.ofCaller()));
+    return seed ^ nanoTime(); // The constructor adds the time in the same way.
   }
 
   @Diverts(value = "java/lang/Math.random", when = "inside")

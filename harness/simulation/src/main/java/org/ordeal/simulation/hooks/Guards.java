@@ -27,8 +27,8 @@ public final class Guards {
     return thread != null && !thread.runsOnce();
   }
 
-  public static boolean isSimulated(Thread thread) {
-    return JdkThreads.simulated(thread) != null;
+  public static boolean isSimulated(@Nullable Thread thread) {
+    return thread != null && JdkThreads.simulated(thread) != null;
   }
 
   /** Returns whether a thread is one that a simulated program has started. */

@@ -81,9 +81,9 @@ public final class ThreadHooks {
     return of(facade).isAlive() ? of(facade).virtual().getState() : Thread.State.TERMINATED;
   }
 
-  @Diverts(value = "java/util/concurrent/locks/LockSupport.unpark", when = "isFacade")
-  public static void unpark(Thread facade) {
-    LockSupport.unpark(of(facade).virtual());
+  @Diverts(value = "java/util/concurrent/locks/LockSupport.unpark", when = "isSimulated")
+  public static void unpark(Thread thread) {
+    of(thread).unpark();
   }
 
   @Diverts(value = "java/lang/VirtualThread.schedule", when = "isSimulated")
@@ -94,15 +94,10 @@ public final class ThreadHooks {
   @Intercepts("java/lang/VirtualThread.sleepNanos")
   public static void sleep(Thread virtual, long nanos) throws InterruptedException {
     SimulatedThread thread = JdkThreads.simulated(virtual);
-    if (thread != null) {
-      thread.setSleeping(true);
-    }
-    try {
+    if (thread == null) {
       JdkThreads.sleep(virtual, nanos);
-    } finally {
-      if (thread != null) {
-        thread.setSleeping(false);
-      }
+    } else {
+      thread.sleep(nanos);
     }
   }
 
@@ -158,11 +153,11 @@ public final class ThreadHooks {
   // Rewritten classes call the following.
 
   /** Precedes a lock, a compare-and-set or a look at the clock. */
-  public static void mayPreempt() {
+  public static void mayPreempt(long place) {
     SimulatedThread thread = SimulatedThread.current();
     if (thread != null) {
       Tripwire.pass(thread);
-      thread.kernel().mayPreempt(thread);
+      thread.kernel().mayPreempt(thread, place);
     }
   }
 

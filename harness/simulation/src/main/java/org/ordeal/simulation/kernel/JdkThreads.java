@@ -107,6 +107,15 @@ public final class JdkThreads {
   @Reaches("java/util/concurrent/CompletableFuture$DelayedExecutor.executor")
   public static native Executor baseExecutor(Object delayedExecutor);
 
+  @Reaches("java/lang/VirtualThread.parkPermit")
+  static native boolean hasParkPermit(Object virtual);
+
+  @Reaches("java/lang/VirtualThread.parkPermit")
+  static native void setHasParkPermit(Object virtual, boolean has);
+
+  @Reaches("java/lang/VirtualThread.unpark")
+  static native void unpark(Object virtual);
+
   @Reaches("java/lang/VirtualThread.sleepNanos")
   public static native void sleep(Object virtual, long nanos) throws InterruptedException;
 }

@@ -1,7 +1,6 @@
 package org.ordeal.simulation.kernel;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The scheduler and the clock of one trial. The seed chooses which ready thread runs next; when
  * none is ready, the clock jumps to the next alarm. A thread loses the processor when it waits, and
- * by chance at a lock, a compare-and-set or a look at the clock.
+ * by chance at a lock, a compare-and-set or a look at the clock. Code takes no time, so one more
+ * step in a build delays nobody.
  */
 public final class Kernel {
 
@@ -25,20 +25,23 @@ public final class Kernel {
   /** Wall-clock time at the start of each trial: 2026-01-01T12:00Z. */
   public static final long ORIGIN_MILLIS = 1_767_268_800_000L;
 
-  /** Netty spins through the last microseconds before a deadline, so a step must take time. */
-  private static final long STEP_NANOS = 1_000;
-
   private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
 
   /** Mean time by which a timeout is late, as with Linux's default timer slack. */
   private static final long LATE_NANOS = 50_000;
+
+  /** A long timeout may be later, by a hundredth of its length and at most about this. */
+  private static final long MAX_SLACK_NANOS = 1 << 22;
+
+  /** A thread's own random numbers begin anew every 2^27 ns, which is 134 ms. */
+  private static final int RESEED_BITS = 27;
 
   /** Mean time by which a thread is late that has long polled in vain. */
   private static final long MAX_POLL_NANOS = 100_000_000;
 
   private static volatile @Nullable Kernel running;
 
-  final Dice dice;
+  private final Dice dice;
   final SpinBrake brake;
   final MonitorWaits monitors = new MonitorWaits();
 
@@ -48,29 +51,23 @@ public final class Kernel {
   private final KernelSettings settings;
   private final Thread carrier = Thread.currentThread();
   private final Alarms alarms = new Alarms();
-  private final List<SimulatedThread> ready = new ArrayList<>();
+  private final ReadyThreads ready;
   private final Set<SimulatedProcess> processes = new LinkedHashSet<>();
   private final Set<String> doubts = new LinkedHashSet<>();
-  private final Dice threadSeeds;
 
-  private final int pointsPerPreemption;
-
-  private long pointsToPreemption = 1;
   private @Nullable SimulatedThread stepping;
   private long nanos;
   private long steps;
   private long fingerprint;
-  private int threads;
   private int pids;
   private boolean finished;
   private volatile boolean stopped;
 
   public Kernel(KernelSettings settings) {
     this.settings = settings;
-    this.dice = new Dice(settings.seed(), "scheduler");
-    this.threadSeeds = new Dice(settings.seed(), "threads");
+    this.dice = new Dice(settings.seed());
     this.brake = new SpinBrake(this, settings.spinningLoops());
-    this.pointsPerPreemption = (int) dice.magnitude(40, 400);
+    this.ready = new ReadyThreads(this);
   }
 
   /** Returns the kernel of the trial that this JVM runs now; null between trials. */
@@ -92,8 +89,7 @@ public final class Kernel {
         }
         alarms.runDue(nanos);
         if (!ready.isEmpty()) {
-          step(
-              MonitorWaits.removeAt(ready, ready.size() == 1 ? 0 : (int) dice.below(ready.size())));
+          step(ready.take());
         }
       }
     } finally {
@@ -134,7 +130,11 @@ public final class Kernel {
     if (thread.ended || thread.process.holdsBack(thread)) {
       return;
     }
-    nanos += STEP_NANOS;
+    if (thread.steppedNanos >> RESEED_BITS != nanos >> RESEED_BITS) {
+      JdkThreads.setRandomSeed(thread.virtual, dice.roll(thread.id(), nanos >> RESEED_BITS) | 1);
+    }
+    thread.stepsInInstant = thread.steppedNanos == nanos ? thread.stepsInInstant + 1 : 0;
+    thread.steppedNanos = nanos;
     steps++;
     fingerprint = (fingerprint ^ (nanos * 31 + thread.id())) * 0x9e3779b97f4a7c15L + 1;
     PrintStream trace = settings.trace();
@@ -172,11 +172,12 @@ public final class Kernel {
     if (JdkThreads.currentCarrier() != carrier) {
       doubt("A real thread has woken the simulated thread " + thread.facade().getName() + ".");
       stopped = true;
-    } else if (thread.delayNanos > 0) {
-      after(thread.delayNanos, () -> ready.add(thread));
-    } else {
-      ready.add(thread);
+      return;
     }
+    if (stepping != null && stepping != thread) {
+      stepping.didSend();
+    }
+    ready.add(thread);
   }
 
   void resume(List<SimulatedThread> held) {
@@ -200,9 +201,19 @@ public final class Kernel {
     if (facade instanceof ForkJoinWorkerThread) {
       throw abort(process.name() + " forks tasks in a ForkJoinPool, which cannot be simulated.");
     }
-    var thread = new SimulatedThread(this, process, facade, ++threads, threadSeeds.any());
+    long family = Keys.of(process.key(), familyOf(facade));
+    long id = 1 + (dice.rollNext(family) >>> 16);
+    var thread = new SimulatedThread(this, process, facade, family, id);
     process.threads.add(thread);
     thread.virtual.start();
+  }
+
+  /** Tells threads that the JDK has named apart by the class that starts them. */
+  private static long familyOf(Thread facade) {
+    String name = facade.getName();
+    boolean nameless =
+        name.startsWith("Thread-") || name.startsWith("pool-") || name.startsWith("Timer-");
+    return Keys.of(Keys.withoutDigits(name), nameless ? Keys.ofCaller() : 0);
   }
 
   /** Returns the virtual time since the start. */
@@ -210,8 +221,8 @@ public final class Kernel {
     return nanos;
   }
 
-  public long seed() {
-    return settings.seed();
+  public Dice dice() {
+    return dice;
   }
 
   /** Runs an action later, between two steps. It must not wait. */
@@ -228,13 +239,15 @@ public final class Kernel {
   public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
     long delay = Math.min(delayNanos, NEVER_NANOS);
     long idleNanos = thread.idleNanos;
-    long taken = delay < idleNanos ? Math.max(delay, dice.around(idleNanos)) : delay;
-    long timely = nanos + delay + dice.around(LATE_NANOS);
+    long slack = Math.clamp(Long.highestOneBit(delay / 128), LATE_NANOS, MAX_SLACK_NANOS);
+    long timely = dice.nextPoint(thread.family, nanos + delay + LATE_NANOS / 2, slack);
+    long due = delay < idleNanos ? Math.max(timely, lateWakeUp(thread)) : timely;
+    long taken = delay + due - timely;
     long stores = thread.process.pollers.stores();
     thread.idleNanos = 0; // stays so if something else ends the wait
     Alarms.Alarm alarm =
         alarms.add(
-            timely + taken - delay,
+            due,
             () -> {
               boolean inVain = !thread.sleeping || stores == thread.process.pollers.stores();
               thread.idleNanos = inVain ? Math.min(MAX_POLL_NANOS, idleNanos + taken) : 0;
@@ -246,16 +259,25 @@ public final class Kernel {
     return alarm;
   }
 
+  private long lateWakeUp(SimulatedThread poller) {
+    long idleNanos = poller.idleNanos;
+    long cellNanos = Math.max(1, Long.highestOneBit(idleNanos / 2));
+    return dice.nextPoint(poller.family, nanos + idleNanos * 3 / 4, cellNanos);
+  }
+
   /** Lets time pass for a thread that sleeps where it cannot give up the processor. */
   public void passTime(long delayNanos) {
     nanos += Math.max(0, delayNanos);
   }
 
-  /** Takes the processor from a thread by chance, mostly for one turn and rarely for 4 ms. */
-  public void mayPreempt(SimulatedThread thread) {
-    if (thread.undisturbed == 0 && --pointsToPreemption == 0) {
-      pointsToPreemption = 1 + dice.below(2L * pointsPerPreemption);
-      thread.delay(dice.oneIn(8) ? 1_000L << dice.below(13) : 0);
+  /**
+   * Takes the processor from a thread by chance, mostly for one turn and rarely for 4 ms.
+   *
+   * @param place the key of the place in its code
+   */
+  public void mayPreempt(SimulatedThread thread, long place) {
+    if (thread.undisturbed == 0) {
+      ready.mayPreempt(thread, place);
     }
   }
 

@@ -34,6 +34,7 @@ public final class SimulatedProcess {
   private final Kernel kernel;
   private final ProcessSetup setup;
   private final int pid;
+  private final long key;
   private final Properties properties = new Properties();
   private final List<Thread> shutdownHooks = new ArrayList<>();
   private final Map<Long, Closeable> resources = new HashMap<>();
@@ -48,6 +49,7 @@ public final class SimulatedProcess {
     this.kernel = kernel;
     this.setup = setup;
     this.pid = pid;
+    this.key = kernel.dice().rollNext(Keys.of(setup.name()));
     properties.putAll(kernel.systemProperties);
     properties.putAll(setup.properties());
     own(setup.console());
@@ -96,6 +98,11 @@ public final class SimulatedProcess {
 
   public ProcessSetup setup() {
     return setup;
+  }
+
+  /** Returns its key for {@link Dice}, which follows from its name and the number of its life. */
+  public long key() {
+    return key;
   }
 
   public int pid() {

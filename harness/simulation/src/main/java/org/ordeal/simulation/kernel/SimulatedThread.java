@@ -12,12 +12,23 @@ public final class SimulatedThread implements Executor {
   final Kernel kernel;
   final SimulatedProcess process;
   final Thread virtual;
-  private final int id;
+
+  /** The key of its process and name. The threads of a pool share it: any may get a task. */
+  final long family;
+
+  private final long id;
 
   /** Null once it has ended: the JVM keeps a killed thread that waits on a monitor for ever. */
   private @Nullable Thread facade;
 
   @Nullable Runnable resumption;
+
+  /** Its place among the ready threads. */
+  long rank;
+
+  boolean preempted;
+  long steppedNanos = Long.MIN_VALUE;
+  int stepsInInstant;
   boolean ended;
   boolean listedAsWaiting;
   boolean listedAsBlocked;
@@ -49,10 +60,14 @@ public final class SimulatedThread implements Executor {
   /** Whether it waits in {@code sleep}, which nobody ends when there is work. */
   boolean sleeping;
 
-  SimulatedThread(Kernel kernel, SimulatedProcess process, Thread facade, int id, long seed) {
+  /** Set if its next park must return at once, when it has slept. */
+  private boolean permitAfterSleep;
+
+  SimulatedThread(Kernel kernel, SimulatedProcess process, Thread facade, long family, long id) {
     this.kernel = kernel;
     this.process = process;
     this.facade = facade;
+    this.family = family;
     this.id = id;
     this.virtual =
         JdkThreads.newVirtual(this, facade.getName(), JdkThreads.NO_INHERITED_LOCALS, this::run);
@@ -60,9 +75,8 @@ public final class SimulatedThread implements Executor {
     JdkThreads.setSimulated(virtual, this);
     virtual.setContextClassLoader(facade.getContextClassLoader());
     JdkThreads.setInheritedLocals(virtual, JdkThreads.inheritedLocals(facade));
-    JdkThreads.setRandomSeed(virtual, seed | 1);
-    JdkThreads.setRandomProbe(virtual, id);
-    JdkThreads.setSecondRandomSeed(virtual, id);
+    JdkThreads.setRandomProbe(virtual, hashCode() | 1);
+    JdkThreads.setSecondRandomSeed(virtual, hashCode() | 1);
   }
 
   /** Returns the caller's state; null for a thread outside the simulation. */
@@ -128,9 +142,28 @@ public final class SimulatedThread implements Executor {
     }
   }
 
-  /** Notes that it begins or ends a {@code sleep}. */
-  public void setSleeping(boolean sleeping) {
-    this.sleeping = sleeping;
+  /**
+   * Sleeps as a platform thread does. The JDK leaves a virtual thread a permit after each sleep, so
+   * that its next park would return at once.
+   */
+  public void sleep(long nanos) throws InterruptedException {
+    permitAfterSleep = JdkThreads.hasParkPermit(virtual);
+    sleeping = true;
+    try {
+      JdkThreads.sleep(virtual, nanos);
+    } finally {
+      sleeping = false;
+      JdkThreads.setHasParkPermit(virtual, permitAfterSleep);
+    }
+  }
+
+  /** Ends its present or its next park, and no sleep. */
+  public void unpark() {
+    if (sleeping) {
+      permitAfterSleep = true;
+    } else {
+      JdkThreads.unpark(virtual);
+    }
   }
 
   /** Notes that it has written to a file or a direct buffer, for which another thread may poll. */
@@ -142,7 +175,7 @@ public final class SimulatedThread implements Executor {
     }
   }
 
-  /** Notes that it has sent something, and so is no idle poller. */
+  /** Notes that it has sent something or woken another thread, and so is no idle poller. */
   public void didSend() {
     idleNanos = 0;
   }
@@ -200,8 +233,8 @@ public final class SimulatedThread implements Executor {
     return kernel;
   }
 
-  /** Returns a number that depends only on the seed. */
-  public int id() {
+  /** Returns a positive number that depends on the seed, its name and its turn in its pool. */
+  public long id() {
     return id;
   }
 
@@ -211,7 +244,7 @@ public final class SimulatedThread implements Executor {
 
   @Override
   public int hashCode() {
-    return id;
+    return Long.hashCode(id);
   }
 
   @Override

@@ -74,7 +74,7 @@ final class SpinBrake {
       if (braking.roundsInSlice == 0 && !spinning.contains(braking.loop)) {
         braking.loop = loop; // The work has moved on.
       }
-      thread.delay(kernel.dice.around(PAUSE_NANOS));
+      thread.delay(kernel.dice().delay(thread.family, kernel.nanos(), PAUSE_NANOS));
       braking.roundsInSlice = 0;
     }
   }

@@ -2,6 +2,8 @@ package org.ordeal.simulation.kernel;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,7 @@ public final class Tripwire {
     this.effect = effect;
     this.within = within;
     this.withinClass = within.substring(0, Math.max(0, within.lastIndexOf('.')));
-    this.dice = new Dice(seed, "tripwire");
+    this.dice = new Dice(seed);
     this.startNanos = SimulatedThread.caller().kernel.nanos();
     process.tripwire = this;
   }
@@ -110,11 +112,26 @@ public final class Tripwire {
       return;
     }
     if (chosen == null) {
-      chosen = places.isEmpty() ? place : places.get((int) dice.below(places.size()));
+      chosen =
+          places.isEmpty()
+              ? place
+              : Collections.min(places, Comparator.comparingLong(this::rankOf));
     }
     if (place.equals(chosen) || waitedNanos >= PATIENCE_NANOS) {
       trip(thread, place);
     }
+  }
+
+  /** Ranks a place without its line numbers, so that another build gives the same choice. */
+  private long rankOf(String place) {
+    return dice.roll(Keys.withoutDigits(place), placesBefore(place));
+  }
+
+  /** Counts the places in the same methods that were met before a place. */
+  private long placesBefore(String place) {
+    return places.subList(0, places.indexOf(place)).stream()
+        .filter(other -> Keys.withoutDigits(other) == Keys.withoutDigits(place))
+        .count();
   }
 
   private static String text(StackTraceElement frame) {

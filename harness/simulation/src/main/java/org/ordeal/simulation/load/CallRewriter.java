@@ -6,6 +6,7 @@ import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.ordeal.simulation.hooks.ProcessHooks;
 import org.ordeal.simulation.hooks.Replaces;
 import org.ordeal.simulation.hooks.ThreadHooks;
+import org.ordeal.simulation.kernel.Keys;
 import org.ordeal.simulation.patch.Hook;
 import org.ordeal.simulation.patch.KernelClasses;
 
@@ -110,10 +112,22 @@ final class CallRewriter {
       code.insertBefore(jump, new LdcInsnNode(type.name + "." + method.name));
       code.insertBefore(jump, threadHook("looped", "(Ljava/lang/String;)V"));
     }
+    addPreemptions(type, method);
+  }
+
+  /** Keys a place by its method, its kind and its turn: other code of the class may change. */
+  private static void addPreemptions(ClassNode type, MethodNode method) {
+    // The compiler numbers lambdas through the whole class.
+    long within = Keys.of(Keys.of(type.name), Keys.withoutDigits(method.name));
+    Map<String, Integer> turns = new HashMap<>();
+    InsnList code = method.instructions;
     for (AbstractInsnNode instruction : code.toArray()) {
       if (instruction.getOpcode() == MONITORENTER
           || (instruction instanceof MethodInsnNode call && isRacy(call))) {
-        code.insertBefore(instruction, threadHook("mayPreempt", "()V"));
+        String kind = instruction instanceof MethodInsnNode call ? call.name : "synchronized";
+        long place = Keys.of(within + Keys.of(kind), turns.merge(kind, 1, Integer::sum));
+        code.insertBefore(instruction, new LdcInsnNode(place));
+        code.insertBefore(instruction, threadHook("mayPreempt", "(J)V"));
       }
     }
   }

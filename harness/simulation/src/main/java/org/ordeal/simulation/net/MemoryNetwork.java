@@ -3,12 +3,14 @@ package org.ordeal.simulation.net;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.simulation.kernel.Dice;
 import org.ordeal.simulation.kernel.Kernel;
+import org.ordeal.simulation.kernel.Keys;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 
 /** The network of one trial: who listens where, and how long a packet travels. */
@@ -23,12 +25,12 @@ public final class MemoryNetwork {
   private final Map<InetSocketAddress, TcpListener> listeners = new HashMap<>();
   private final Dice dice;
   private final long meanNanos;
-  private int ports;
+  private final BitSet givenPorts = new BitSet();
 
   private MemoryNetwork(Kernel kernel) {
     this.kernel = kernel;
-    this.dice = new Dice(kernel.seed(), "network");
-    this.meanNanos = dice.magnitude(30_000, 600_000);
+    this.dice = kernel.dice();
+    this.meanNanos = Dice.magnitude(dice.roll(Keys.of("network")), 30_000, 600_000);
   }
 
   /** Makes the network of a trial, until {@link #end}. */
@@ -44,17 +46,39 @@ public final class MemoryNetwork {
     return Objects.requireNonNull(present, "Sockets exist only during a trial.");
   }
 
-  /** Returns the time that the next packet takes; one in a hundred takes ten times as long. */
-  long travelNanos() {
-    return dice.around(dice.oneIn(100) ? 10 * meanNanos : meanNanos);
+  /**
+   * Returns the time that a packet of a link takes now; one in a hundred takes ten times as long.
+   */
+  long travelNanos(long link) {
+    long now = kernel.nanos();
+    boolean slow = Dice.oneIn(dice.roll(link, now / meanNanos), 100);
+    return dice.delay(link, now, slow ? 10 * meanNanos : meanNanos);
   }
 
-  /** Returns the address that a socket of the calling process gets if it asks for this one. */
-  InetSocketAddress assign(InetSocketAddress wanted) {
+  /**
+   * Returns the address that a socket of the calling process gets if it asks for this one.
+   *
+   * @param purpose the key by which a free port is chosen
+   */
+  InetSocketAddress assign(InetSocketAddress wanted, long purpose) {
     InetAddress host = wanted.getAddress();
     return new InetSocketAddress(
         host.isAnyLocalAddress() ? SimulatedProcess.current().setup().address() : host,
-        wanted.getPort() == 0 ? FIRST_FREE_PORT + ports++ % FREE_PORTS : wanted.getPort());
+        wanted.getPort() == 0 ? freePort(purpose) : wanted.getPort());
+  }
+
+  /** As on Linux, a port comes again only after thousands of others. */
+  private int freePort(long purpose) {
+    if (givenPorts.cardinality() > FREE_PORTS / 2) {
+      givenPorts.clear();
+    }
+    long key = Keys.of(SimulatedProcess.current().key(), purpose);
+    int port;
+    do {
+      port = (int) Dice.below(dice.rollNext(key), FREE_PORTS);
+    } while (givenPorts.get(port));
+    givenPorts.set(port);
+    return FIRST_FREE_PORT + port;
   }
 
   void listen(InetSocketAddress address, TcpListener listener) throws BindException {

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.simulation.kernel.Keys;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.SimulatedThread;
 
@@ -52,18 +53,21 @@ final class TcpEnd extends MemorySocket {
   private long lastSentNanos = Long.MIN_VALUE / 2;
   private long lastArrivalNanos;
 
+  /** The key of the process that has connected, of its target, and of this end's direction. */
+  private long link;
+
   TcpEnd(SimulatedProcess process) {
     super(process);
   }
 
   void bind(InetSocketAddress wanted) {
-    local = network.assign(wanted);
+    local = network.assign(wanted, link);
   }
 
   private void send(Runnable arrival) {
     long now = network.kernel.nanos();
     if (now - lastSentNanos > TOGETHER_NANOS) {
-      lastArrivalNanos = Math.max(lastArrivalNanos, now + network.travelNanos());
+      lastArrivalNanos = Math.max(lastArrivalNanos, now + network.travelNanos(link));
       lastSentNanos = now;
     }
     network.kernel.after(lastArrivalNanos - now, arrival);
@@ -74,6 +78,7 @@ final class TcpEnd extends MemorySocket {
     if (target.isUnresolved()) {
       throw new UnknownHostException(target.getHostString());
     }
+    link = Keys.of(process.key(), Keys.of(target.getAddress().hashCode(), target.getPort()));
     if (local == null) {
       bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
@@ -90,10 +95,11 @@ final class TcpEnd extends MemorySocket {
           changed();
         };
     if (listener == null || closed) {
-      network.kernel.after(network.travelNanos(), answer);
+      network.kernel.after(network.travelNanos(~link), answer);
       return;
     }
     TcpEnd accepted = new TcpEnd(listener.process);
+    accepted.link = ~link;
     accepted.local = listener.local;
     // A listener learns the address of its peer, and no name.
     InetSocketAddress own = Objects.requireNonNull(local);

@@ -20,7 +20,7 @@ final class TcpListener extends MemorySocket {
 
   void bind(@Nullable SocketAddress wanted) throws BindException {
     InetSocketAddress address =
-        network.assign(wanted == null ? new InetSocketAddress(0) : (InetSocketAddress) wanted);
+        network.assign(wanted == null ? new InetSocketAddress(0) : (InetSocketAddress) wanted, 0);
     network.listen(address, this);
     local = address;
   }
