@@ -29,6 +29,8 @@ public record SummaryRow(
     RARE(Verdict.PASS, "rare", "loss"),
     UNKNOWN(Verdict.UNKNOWN, "unknown", "unsure"),
     NOT_RUN(Verdict.UNKNOWN, "not run", "plain"),
+    /** An optional check that this machine could not make. It fails nothing, and is never green. */
+    SKIPPED(Verdict.PASS, "not run", "plain"),
     /** A failure that the baseline has too. */
     INHERITED(Verdict.PASS, "inherited", "loss"),
     /** A failure that the user has examined and accepted. */
@@ -63,7 +65,7 @@ public record SummaryRow(
 
   /** Returns whether JUnit XML has it as skipped: it is neither a success nor a reason to fail. */
   public boolean skipped() {
-    return status == RowStatus.NOT_RUN || status.isExcused();
+    return status == RowStatus.NOT_RUN || status == RowStatus.SKIPPED || status.isExcused();
   }
 
   public Verdict verdict() {
