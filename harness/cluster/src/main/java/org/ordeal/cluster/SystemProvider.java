@@ -53,6 +53,11 @@ public interface SystemProvider {
   /** Throws as {@link #resolve} does, as far as that needs no download and no build. */
   default void checkExists(String argument) {}
 
+  /** Returns a phrase for each kind of file of a build that no run uses. Downloads nothing. */
+  default List<String> unusedFiles(String argument) {
+    return List.of();
+  }
+
   /**
    * Finds the software, downloading what is not on this machine yet.
    *

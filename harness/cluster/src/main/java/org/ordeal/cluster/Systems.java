@@ -56,6 +56,14 @@ public final class Systems {
     provider(name).checkExists(argument(name));
   }
 
+  /** Returns {@link SystemProvider#unusedFiles}; none for an unknown family of systems. */
+  public static List<String> unusedFiles(String name) {
+    return providers().stream()
+        .filter(provider -> name.startsWith(provider.scheme() + ":"))
+        .flatMap(provider -> provider.unusedFiles(argument(name)).stream())
+        .toList();
+  }
+
   private static String argument(String name) {
     int colon = name.indexOf(':');
     return colon < 0 ? "" : name.substring(colon + 1);

@@ -1,17 +1,9 @@
 package org.ordeal.cluster.systems;
 
-import com.google.common.collect.Streams;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +13,6 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.BrokerJvm;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.store.FileTree;
 
 /** {@code dist:<directory>}: an unpacked binary release of RocketMQ, or of a build of it. */
 public final class DistributionProvider implements SystemProvider {
@@ -79,56 +70,27 @@ public final class DistributionProvider implements SystemProvider {
    * @throws UsageException if the directory has no release
    */
   public static SystemUnderTest release(String name, Path directory) {
-    Path lib = directory.resolve("lib");
-    Path order = lib.resolve("classpath"); // written by the Maven plugin: a name on each line
-    List<Path> jars;
-    try (Stream<Path> files = Files.list(lib)) {
-      jars =
-          Files.exists(order)
-              ? Files.readAllLines(order).stream().map(lib::resolve).toList()
-              : files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
-    } catch (IOException e) {
-      throw new UsageException(
-          "There is no unpacked release in %s: its folder lib/ could not be read (%s)."
-              .formatted(directory, e),
-          e);
-    }
+    ReleaseJars lib = ReleaseJars.of(directory);
+    List<Path> jars = lib.jars();
     for (String part : List.of("namesrv", "broker")) {
       if (jars.stream().noneMatch(jar -> String.valueOf(jar.getFileName()).contains(part))) {
         throw new UsageException(
             "The release in %s has no %s jar in its folder lib/.".formatted(directory, part));
       }
     }
-    Map<String, String> configuration = configuration(directory);
-    Stream<Path> files =
-        Streams.concat(
-            jars.stream(),
-            Stream.of(order).filter(Files::exists),
-            configuration.keySet().stream().map(directory::resolve));
-    return new ApacheSystem(
-        name, BrokerJvm.chosen().qualify(Digests.of(files.toList())), jars, configuration, null);
+    ReleaseFolder folder = ReleaseFolder.of(directory, lib);
+    folder.requireCodeOnlyInJars();
+    String digest = BrokerJvm.chosen().qualify(folder.digest());
+    return new ApacheSystem(name, digest, jars, folder.configuration(), null);
   }
 
-  /**
-   * Returns the text files below {@code conf/}. Each node gets a copy, since brokers write there.
-   */
-  private static Map<String, String> configuration(Path release) {
-    Path conf = release.resolve("conf");
-    Map<String, String> texts = new TreeMap<>();
-    if (!Files.isDirectory(conf)) {
-      return texts;
-    }
+  @Override
+  public List<String> unusedFiles(String argument) {
+    Path directory = Path.of(argument).toAbsolutePath().normalize();
     try {
-      for (Path file : FileTree.files(conf, FileVisitOption.FOLLOW_LINKS)) {
-        try {
-          texts.put(release.relativize(file).toString(), Files.readString(file));
-        } catch (CharacterCodingException binary) {
-          // A binary file such as a key store: runs do not use TLS.
-        }
-      }
-    } catch (IOException | UncheckedIOException e) {
-      throw new UsageException("The folder %s could not be read: %s.".formatted(conf, e), e);
+      return ReleaseFolder.of(directory, ReleaseJars.of(directory)).unused();
+    } catch (UsageException gone) {
+      return List.of(); // Stored results can be judged without the files of their build.
     }
-    return texts;
   }
 }
