@@ -78,7 +78,7 @@ public final class GateMojo extends PolicyMojo {
           "There is no policy " + policyFile() + ". 'mvn package ordeal:init' writes a first one.");
     }
     List<String> arguments = new ArrayList<>(Arrays.asList("gate", "--run"));
-    add(arguments, "--system", system());
+    add(arguments, "--system", currentSystem());
     add(arguments, "--policy", policy);
     add(arguments, "--store", store.getPath());
     add(arguments, "--baseline", baseline);

@@ -32,7 +32,7 @@ abstract class OrdealMojo extends AbstractMojo {
   MavenProject project;
 
   @Parameter(defaultValue = "${session}", readonly = true, required = true)
-  private MavenSession session;
+  MavenSession session;
 
   @Parameter(defaultValue = "${plugin.version}", readonly = true, required = true)
   private String version;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A goal about one build and its policy. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters.
 abstract class PolicyMojo extends OrdealMojo {
+  private static final String DISTRIBUTION = "dist:";
 
   /**
    * The build to test, such as {@code dist:DIR}, {@code rocketmq:5.5.1} or {@code reference}.
@@ -35,6 +36,17 @@ abstract class PolicyMojo extends OrdealMojo {
     return workingDirectory.toPath().resolve(policy);
   }
 
+  /** Returns {@link #system()}, unless it is a distribution without this build's code. */
+  final String currentSystem() throws IOException, MojoFailureException {
+    String name = system();
+    if (name.startsWith(DISTRIBUTION)) {
+      Path folder = workingDirectory.toPath().resolve(name.substring(DISTRIBUTION.length()));
+      long start = session.getStartTime().toInstant().toEpochMilli();
+      new DistributionCheck(folder.toFile(), ReactorModule.all(session), start).requireCurrent();
+    }
+    return name;
+  }
+
   /** Returns the value of {@code --system}. Gathers the module's jars if the user names none. */
   final String system() throws IOException, MojoFailureException {
     if (system != null && !system.isEmpty()) {
@@ -51,7 +63,7 @@ abstract class PolicyMojo extends OrdealMojo {
     }
     Path folder = Paths.get(project.getBuild().getDirectory(), "ordeal-build");
     ModuleJars.gather(jars, folder);
-    return "dist:" + workingDirectory.toPath().toRealPath().relativize(folder.toRealPath());
+    return DISTRIBUTION + workingDirectory.toPath().toRealPath().relativize(folder.toRealPath());
   }
 
   private static File jarOf(Artifact artifact) throws MojoFailureException {
