@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.systems.JavaBuild;
+import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
@@ -69,7 +70,7 @@ public final class BuildKeys {
             ? table.nearest(ServerKind.BROKER, key, release)
             : Suggestions.nearest(key, declared.keySet()).stream().findFirst();
     // An image or another program may have keys of its own, which nobody can look up.
-    boolean mayBeItsOwn = declared.isEmpty() && !reference && inTable(key).isEmpty();
+    boolean mayBeItsOwn = declared.isEmpty() && !hasOnlyKeysOfTable() && inTable(key).isEmpty();
     if (mayBeItsOwn && nearest.isEmpty()) {
       return Optional.empty();
     }
@@ -79,6 +80,12 @@ public final class BuildKeys {
                 key,
                 mayBeItsOwn ? "Apache RocketMQ" : name,
                 nearest.map(" Did you mean %s?"::formatted).orElse("")));
+  }
+
+  private boolean hasOnlyKeysOfTable() {
+    return reference
+        || (name.equals(RocketmqProvider.nameOf(release))
+            && !table.isBefore(table.newest(), release));
   }
 
   private Optional<KnownKeys.Type> type(String key) {

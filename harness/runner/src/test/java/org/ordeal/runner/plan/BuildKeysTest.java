@@ -78,6 +78,15 @@ class BuildKeysTest {
     assertThat(reference.refusal("acmeBatching", "true")).isPresent();
   }
 
+  @Test
+  void shouldAllowNoKeysOfItsOwnToAReleaseThatTheTableCovers() {
+    BuildKeys covered = new BuildKeys("rocketmq:5.5.1", "5.5.1", false, List.of());
+    BuildKeys newer = new BuildKeys("rocketmq:9.0.0", "9.0.0", false, List.of());
+
+    assertThat(covered.refusal("acmeBatching", "true")).isPresent();
+    assertThat(newer.refusal("acmeBatching", "true")).isEmpty();
+  }
+
   private BuildKeys fork() {
     return new BuildKeys("dist:fork", "5.5.1", false, List.of(classes));
   }
