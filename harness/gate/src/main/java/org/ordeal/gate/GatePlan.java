@@ -34,6 +34,16 @@ public record GatePlan(
     acceptances = List.copyOf(acceptances);
   }
 
+  /** Returns whether an entry of the policy accepts a symptom of a rule today. */
+  public boolean accepts(String rule, Symptom symptom) {
+    return acceptances.stream()
+        .anyMatch(
+            entry ->
+                entry.isAbout(rule, symptom)
+                    && entry.covers(symptom)
+                    && !today.isAfter(entry.until()));
+  }
+
   TrialKind kind(String id) {
     return Objects.requireNonNull(kinds.get(id), id);
   }

@@ -13,6 +13,8 @@ public enum Standing implements Labeled {
   RARE,
   INHERITED,
   ACCEPTED,
+  /** An optional check that this machine could not make. */
+  SKIPPED,
   KEPT;
 
   public boolean leavesOpen() {

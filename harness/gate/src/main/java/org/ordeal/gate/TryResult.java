@@ -37,7 +37,7 @@ public record TryResult(
       return new TryId(kind, cluster, number, seed, startedAt, other.toString());
     }
 
-    Instant start() {
+    public Instant start() {
       return Instant.parse(startedAt);
     }
   }

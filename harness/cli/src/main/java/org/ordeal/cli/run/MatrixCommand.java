@@ -33,6 +33,7 @@ import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
+import org.ordeal.suite.PropertyCheck;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.matrix.MatrixCell;
@@ -180,6 +181,7 @@ public final class MatrixCommand extends Subcommand {
     RunSpec usual = RunSpec.of(workload).withSeed(firstSeed);
     Servers cluster =
         like.files.isEmpty() ? usual.cluster().withProperties(build.single) : adopt(console);
+    build.single.forEach(new PropertyCheck(build.system)::require);
     console.seed(firstSeed, Systems.traits(build.system));
     RunSpec common =
         usual

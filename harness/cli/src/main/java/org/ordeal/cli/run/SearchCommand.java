@@ -31,6 +31,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
+import org.ordeal.suite.PropertyCheck;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.draw.TrialSpace;
@@ -178,6 +179,7 @@ public final class SearchCommand extends Subcommand {
         console.testbed().sideBySide(processors, Machine.availableMebibytes().orElse(0L));
     String name = SpecFile.systemName(system);
     SystemUnderTest build = resolve(testbed, name);
+    properties.forEach(new PropertyCheck(name)::require);
     String oldName = baseline == null ? "" : SpecFile.systemName(baseline);
     SystemUnderTest old = baseline == null ? null : resolve(testbed, oldName);
     if (old != null && old.digest().equals(build.digest())) {

@@ -46,6 +46,7 @@ import org.ordeal.reports.summary.Summary;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.program.SampleSender;
 import org.ordeal.runner.run.Invocation;
+import org.ordeal.suite.PropertyCheck;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.events.ClusterVariant;
 import org.ordeal.suite.events.ComparisonResults;
@@ -189,6 +190,7 @@ public final class TestCommand extends Subcommand {
     like.files = Stream.concat(conf.stream(), like.files.stream()).toList();
     tested.defaults = true;
     Servers servers = like.adopt(tested, size, WORKLOAD).withRuntime(trial.runtime);
+    tested.single.forEach(new PropertyCheck(tested.system)::require);
     TestedFiles files = TestedFiles.read(like.files);
     RunSpec present = cluster(WORKLOAD, servers, program);
     RunSpec cluster =
@@ -337,6 +339,7 @@ public final class TestCommand extends Subcommand {
       }
       Servers servers =
           like.adopt(tested, size, VariantComparison.WORKLOAD).withRuntime(trial.runtime);
+      tested.single.forEach(new PropertyCheck(tested.system)::require);
       if (servers.simulated()) {
         throw new UsageException(
             "A comparison needs real runs, and adds simulated ones by itself: drop --runtime.");

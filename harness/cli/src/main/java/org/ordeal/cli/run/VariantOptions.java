@@ -13,7 +13,6 @@ import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Values;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.runner.plan.GivenProperties;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -121,11 +120,6 @@ final class VariantOptions {
     if (key.isEmpty() || values.size() < 2) {
       throw new UsageException(
           "A comparison needs two different values, as in --flush sync,async or --vary flushIntervalCommitLog=100,500.");
-    }
-    // Brokers ignore a misspelt key, and the variants would seem to be equal.
-    List<String> unknown = GivenProperties.unknown(sample);
-    if (!unknown.isEmpty()) {
-      throw new UsageException(unknown.getFirst());
     }
     return values;
   }

@@ -56,6 +56,9 @@ class VariantOptionsTest {
           --flush sync,fast                                      | fast
           --vary flushIntervalCommitLog                          | two different values
           --vary flushIntervalComitLog=1,2                       | flushIntervalCommitLog
+          --vary flushIntervalCommitLog=100ms,1s                 | 100ms
+          --vary transientStorePoolEnable=true,no                | transientStorePoolEnable
+          --property flushIntervalComitLog=1                     | flushIntervalCommitLog
           --vary flushIntervalCommitLog=1,2,3,4,5                | at most 4 variants
           --flush sync,async --property flushDiskType=SYNC_FLUSH | given twice
           --flush sync --property flushDiskType=ASYNC_FLUSH      | contradicts

@@ -20,12 +20,14 @@ import org.ordeal.reports.ConformanceReport;
 
 /**
  * The ledgers and results at or below some directories, however deep. The scan follows links, and
- * leaves out the runs of the detection benchmark, which are broken on purpose, and searches.
+ * leaves out the runs of the detection benchmark, which are broken on purpose.
  *
  * @param results the real paths of all directories with a file of a result, complete or not
+ * @param searches the directories of searches, whose runs are not among the results
  * @param brokenLinks links that lead nowhere, and so may have led to a failed run
  */
-public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path> brokenLinks) {
+public record ResultScan(
+    List<TryLedger> ledgers, List<Path> results, List<Path> searches, List<Path> brokenLinks) {
 
   /** The folder of a store with the tries of baselines, and a ledger of its own. */
   public static final String BASELINE = "gate-baseline";
@@ -51,7 +53,8 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
    * @throws UsageException if one cannot be read
    */
   public static ResultScan of(List<Path> directories) {
-    ResultScan scan = new ResultScan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    ResultScan scan =
+        new ResultScan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     Set<Path> visited = new HashSet<>();
     for (Path directory : directories) {
       try {
@@ -62,11 +65,14 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
       }
     }
     return new ResultScan(
-        List.copyOf(scan.ledgers), List.copyOf(scan.results), List.copyOf(scan.brokenLinks));
+        List.copyOf(scan.ledgers),
+        List.copyOf(scan.results),
+        List.copyOf(scan.searches),
+        List.copyOf(scan.brokenLinks));
   }
 
   public boolean isEmpty() {
-    return ledgers.isEmpty() && results.isEmpty();
+    return ledgers.isEmpty() && results.isEmpty() && searches.isEmpty();
   }
 
   private void visit(Path directory, Set<Path> visited) throws IOException {
@@ -74,9 +80,12 @@ public record ResultScan(List<TryLedger> ledgers, List<Path> results, List<Path>
     boolean brokenOnPurpose =
         directory.endsWith(RunDirectory.DETECTION)
             && Files.isDirectory(directory.resolve("trials"));
-    boolean search =
-        Files.exists(directory.resolve(SEARCH)) && Files.exists(directory.resolve(TryLedger.FILE));
-    if (!visited.add(directory) || search || (brokenOnPurpose && visited.size() > 1)) {
+    if (!visited.add(directory) || (brokenOnPurpose && visited.size() > 1)) {
+      return;
+    }
+    if (Files.exists(directory.resolve(SEARCH))
+        && Files.exists(directory.resolve(TryLedger.FILE))) {
+      searches.add(directory);
       return;
     }
     // A result may have been moved into another, or its files copied beside a ledger.

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.model.failure.UsageException;
@@ -63,8 +64,11 @@ public record StoredTry(
       }
     }
     Set<Path> claimed = tries.stream().map(StoredTry::directory).collect(toSet());
+    // A copy of a store that has followed the links named 'latest' has some runs twice.
+    Set<String> seals = tries.stream().map(StoredTry::listedSeal).collect(toSet());
+    Predicate<String> isListed = seal -> !seal.isEmpty() && seals.contains(seal);
     scan.results().stream()
-        .filter(path -> !claimed.contains(path))
+        .filter(path -> !claimed.contains(path) && !isListed.test(sealOf(path)))
         .forEach(path -> unlisted(path).ifPresent(tries::add));
     scan.brokenLinks()
         .forEach(
@@ -72,6 +76,11 @@ public record StoredTry(
                 tries.add(unreadable(link, "The link leads nowhere, so a run may be missing.")));
     tries.sort(Comparator.comparing(StoredTry::startedAt));
     return tries;
+  }
+
+  private String listedSeal() {
+    TryEnd end = listed == null ? null : listed.entry.end();
+    return end == null ? sealOf(directory) : end.seal();
   }
 
   private static StoredTry unreadable(Path path, String why) {

@@ -22,6 +22,7 @@ import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.suite.PropertyCheck;
 import org.ordeal.suite.Testbed;
 
 /**
@@ -35,11 +36,13 @@ public final class FirstPolicy {
 
   private final String system;
   private final SystemTraits traits;
+  private final PropertyCheck known;
   private final boolean hasBaseline;
   private final List<String> lines = new ArrayList<>();
 
   private FirstPolicy(String system) {
     this.system = system;
+    known = new PropertyCheck(system);
     traits = Systems.traits(system);
     lines.add(
         "# What a release must survive without losing an acknowledged message. 'ordeal gate --dry-run' shows the trials.");
@@ -125,10 +128,11 @@ public final class FirstPolicy {
   }
 
   /** Names the settings without which Apache's defaults acknowledge what only the master has. */
-  private static String keys(Topology topology) {
+  private String keys(Topology topology) {
     String properties =
         new TreeMap<>(topology.hardened())
             .entrySet().stream()
+                .filter(setting -> known.accepts(setting.getKey(), setting.getValue()))
                 .map(one -> one.getKey() + ": " + one.getValue())
                 .collect(joining(", "));
     return "topology: "
@@ -155,11 +159,12 @@ public final class FirstPolicy {
 
   private void addWaysOfWaiting() {
     // Only a master that waits for two slaves can show that it counts them wrongly.
-    if (has(
-        system,
-        cluster(Topology.SYNC_MASTER)
-            .withNodes(3)
-            .withProperties(Map.of("inSyncReplicas", "3", "totalReplicas", "3")))) {
+    if (known.accepts("inSyncReplicas", "3")
+        && has(
+            system,
+            cluster(Topology.SYNC_MASTER)
+                .withNodes(3)
+                .withProperties(Map.of("inSyncReplicas", "3", "totalReplicas", "3")))) {
       rule(
           "name: acks-sync-master, workload: acknowledgements, topology: sync-master, nodes: 3, properties: {inSyncReplicas: 3, totalReplicas: 3}");
     }

@@ -53,6 +53,10 @@ public record Policy(
     Optional<Double> coverage,
     List<String> warnings) {
 
+  /** The message for a baseline such as that of an unset variable of a pipeline. */
+  public static final String EMPTY_BASELINE =
+      "The baseline is empty. Name your last release, as in rocketmq:5.5.1 or dist:DIR, or leave the baseline out.";
+
   static final List<String> KEYS =
       List.of(
           "name baseline defaults guarantees transitions scenarios controls explorations searches conformance accept notes omitted coverage"
@@ -161,6 +165,9 @@ public record Policy(
   }
 
   private static String baseline(String file, String given) {
+    if (given.isEmpty()) {
+      throw new UsageException(EMPTY_BASELINE);
+    }
     String name = SpecFile.systemName(given);
     return isSystem(name) ? name : Path.of(file).resolveSibling(name).toString();
   }

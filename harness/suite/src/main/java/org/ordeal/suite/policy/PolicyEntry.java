@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ordeal.model.configuration.Values;
@@ -194,13 +195,36 @@ public final class PolicyEntry {
   /** Returns the mapping of words under a key, in order of the names. */
   Map<String, String> mapping(String key) {
     Map<String, String> words = new TreeMap<>();
+    checkMapping(
+        key,
+        (name, value) -> {
+          if (words.put(name, value) != null) {
+            throw new UsageException("'%s' is there twice.".formatted(name));
+          }
+        });
+    return words;
+  }
+
+  /**
+   * Gives each name and value of the mapping under a key to a check, and adds the line to the
+   * {@link UsageException} of that check.
+   */
+  public void checkMapping(String key, BiConsumer<String, String> check) {
     switch (values.get(key)) {
       case null -> {}
-      case MappingNode pairs ->
-          pairs.getValue().forEach(p -> words.put(text(p.getKeyNode()), text(p.getValueNode())));
+      case MappingNode pairs -> {
+        for (NodeTuple pair : pairs.getValue()) {
+          String name = text(pair.getKeyNode());
+          String value = text(pair.getValueNode());
+          try {
+            check.accept(name, value);
+          } catch (UsageException wrong) {
+            throw error(pair.getKeyNode(), String.valueOf(wrong.getMessage()));
+          }
+        }
+      }
       case Node other -> throw error(other, "A mapping such as {name: value} is expected here.");
     }
-    return words;
   }
 
   /** Returns a whole number above 0. */

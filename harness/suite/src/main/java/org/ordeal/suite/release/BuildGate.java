@@ -29,6 +29,7 @@ import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GatePlan;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.Harm;
+import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest;
 import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
@@ -80,6 +81,7 @@ final class BuildGate {
   private final GateEnvironment environment;
   private final List<TryResult> candidateTries = new CopyOnWriteArrayList<>();
   private final List<TryResult> baselineTries = new CopyOnWriteArrayList<>();
+  private List<TryResult> reused = List.of();
   private final Map<String, ShownRun> shown = new ConcurrentHashMap<>();
   private final Supplier<GatePlan> gatePlan = Suppliers.memoize(this::gatePlan);
 
@@ -133,6 +135,11 @@ final class BuildGate {
                 });
       }
     }
+    reused =
+        candidateTries.stream()
+            .filter(result -> result.state() != TryState.DAMAGED)
+            .sorted(Comparator.comparing(result -> result.id().start()))
+            .toList();
   }
 
   List<TryResult> tries(BuildRole role) {
@@ -253,7 +260,8 @@ final class BuildGate {
             new TryEnd(StoredTry.sealOf(directory), environment.harness().get(), portable)));
   }
 
-  private static Path real(Path directory) {
+  /** Returns the real path of a directory, or the absolute path of one that is missing. */
+  static Path real(Path directory) {
     try {
       return directory.toRealPath();
     } catch (IOException absent) {
@@ -276,6 +284,16 @@ final class BuildGate {
     String other = baseline == null ? "" : baseline.name.digest();
     List<TryResult> own = candidateTries.stream().map(one -> one.against(other)).toList();
     return Gate.decide(gatePlan.get(), own, tries(BuildRole.BASELINE));
+  }
+
+  /** Returns whether the policy accepts a symptom under every rule, or under this one. */
+  boolean accepts(String rule, Symptom symptom) {
+    return gatePlan.get().accepts(rule, symptom);
+  }
+
+  /** Returns the candidate's tries that this command has found in the store, oldest first. */
+  List<TryResult> reused() {
+    return reused;
   }
 
   /** Returns the name of the first rule that has tries of a kind. */

@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -53,6 +55,9 @@ import org.ordeal.verdict.evidence.Causes;
 public final class GateReport {
 
   static final String COVERAGE_NEEDS = "needs builds of Apache RocketMQ as --system and --baseline";
+
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm").withZone(ZoneOffset.UTC);
 
   /**
    * The output of {@code --json}.
@@ -280,6 +285,10 @@ public final class GateReport {
                 "Policy",
                 SectionStyle.ADVICE,
                 Stream.concat(request.policy().warnings().stream(), remarks.stream()).toList()),
+            new SummarySection(
+                "Reused results",
+                SectionStyle.LIST,
+                answers.stream().flatMap(answer -> reused(answer.gate())).toList()),
             list(
                 "Missing results",
                 lacking.entrySet().stream()
@@ -304,6 +313,21 @@ public final class GateReport {
 
   private static SummarySection list(String title, Stream<String> lines) {
     return new SummarySection(title, SectionStyle.LONG_LIST, lines.toList());
+  }
+
+  private static Stream<String> reused(BuildGate gate) {
+    List<TryResult> tries = gate.reused();
+    if (tries.isEmpty()) {
+      return Stream.empty();
+    }
+    String times =
+        Stream.of(tries.getFirst(), tries.getLast())
+            .map(result -> MINUTE.format(result.id().start()))
+            .distinct()
+            .collect(joining(" to "));
+    return Stream.of(
+        "%s of %s, from %s UTC. This command did not make them again."
+            .formatted(RowText.tries(tries.size()), ReleaseGate.describe(gate.build), times));
   }
 
   private static Stream<String> baseline(BuildGate gate) {

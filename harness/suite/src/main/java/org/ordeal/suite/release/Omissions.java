@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.faults.Fault;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -45,6 +46,7 @@ final class Omissions {
     lines.addAll(request.policy().omitted());
     List<Scenario> tested = new ArrayList<>();
     for (BuildAnswer answer : answers) {
+      lines.addAll(Systems.unusedFiles(answer.gate().build.system()));
       TrialPlan plan = answer.gate().plan;
       plan.rules().values().stream()
           .filter(plan::isAsked)

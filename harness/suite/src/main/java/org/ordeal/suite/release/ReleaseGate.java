@@ -32,9 +32,11 @@ import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.suite.PropertyCheck;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.ledger.ResultScan;
+import org.ordeal.suite.ledger.SearchRegression;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.policy.PlanContext;
 import org.ordeal.suite.policy.Policy;
@@ -56,6 +58,7 @@ public final class ReleaseGate {
   private final GateRequest request;
   private final GateEnvironment environment;
   private final List<StoredTry> stored;
+  private final List<SearchRegression> searched;
   private final RuleChecks checks;
 
   /** One for each system that the rules name. */
@@ -78,11 +81,7 @@ public final class ReleaseGate {
     this.request = request;
     this.environment = environment;
     checks = new RuleChecks(request.policy(), knossos);
-    if (baselineDirectory().filter(Files::notExists).isPresent()) {
-      throw new UsageException(
-          "The baseline '%s' is neither a folder of results nor a system, such as rocketmq:5.5.1 or dist:DIR."
-              .formatted(request.baseline()));
-    }
+    baselineDirectory().ifPresent(this::requireOtherResults);
     List<Path> directories =
         Stream.concat(request.places().results().stream(), baselineDirectory().stream()).toList();
     for (Path path : directories) {
@@ -92,6 +91,7 @@ public final class ReleaseGate {
     }
     requireGuaranteeOfSystem();
     stored = StoredTry.below(directories);
+    searched = SearchRegression.below(request.places().results());
     Map<BuildName, List<PolicyRule>> byBuild =
         request.asked().stream()
             .collect(
@@ -109,6 +109,26 @@ public final class ReleaseGate {
     return Optional.ofNullable(request.baseline())
         .filter(name -> !Policy.isSystem(name))
         .map(Path::of);
+  }
+
+  /** The judged store also has the builds that a gate has rejected, and those are no baseline. */
+  private void requireOtherResults(Path baseline) {
+    if (baseline.toString().isBlank()) {
+      throw new UsageException(Policy.EMPTY_BASELINE);
+    }
+    if (Files.notExists(baseline)) {
+      throw new UsageException(
+          "The baseline '%s' is neither a folder of results nor a system, such as rocketmq:5.5.1 or dist:DIR."
+              .formatted(baseline));
+    }
+    List<Path> results = request.places().results();
+    for (Path judged : results.isEmpty() ? List.of(request.places().store()) : results) {
+      if (BuildGate.real(judged).startsWith(BuildGate.real(baseline))) {
+        throw new UsageException(
+            "The baseline '%s' holds %s, which is being judged. Name your last release, or a folder with only its results."
+                .formatted(baseline, judged));
+      }
+    }
   }
 
   private void requireGuaranteeOfSystem() {
@@ -187,6 +207,10 @@ public final class ReleaseGate {
             environment.like(),
             HashMultimap.create(),
             new HashSet<>());
+    if (context.system() != null) {
+      PropertyCheck check = new PropertyCheck(build.system());
+      rules.forEach(rule -> rule.scope().entry().checkMapping("properties", check::require));
+    }
     List<PolicyRule> others =
         request.policy().rules().stream()
             .filter(
@@ -303,7 +327,7 @@ public final class ReleaseGate {
 
   private BuildAnswer answer(BuildGate gate) {
     GateDecision decision = gate.decide();
-    return new BuildAnswer(gate, decision, checks.of(gate, decision));
+    return new BuildAnswer(gate, decision, checks.of(gate, decision, searched));
   }
 
   /**

@@ -96,6 +96,7 @@ final class RowText {
       case RARE -> RowStatus.RARE;
       case INHERITED -> RowStatus.INHERITED;
       case ACCEPTED -> RowStatus.ACCEPTED;
+      case SKIPPED -> RowStatus.SKIPPED;
       case KEPT -> RowStatus.PASS;
     };
   }

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.gate.Confidence;
 import org.ordeal.gate.Finding;
+import org.ordeal.gate.Gate;
 import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GateDecision.DecidedRow;
 import org.ordeal.gate.Standing;
@@ -26,6 +27,7 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.suite.ledger.SearchRegression;
 import org.ordeal.suite.policy.GuaranteeRule;
 import org.ordeal.suite.policy.GuaranteeRule.KnossosUse;
 import org.ordeal.suite.policy.PlannedRule;
@@ -56,7 +58,8 @@ final class RuleChecks {
   }
 
   /** Returns the results by the name of their rule. */
-  Map<String, List<RuleCheck>> of(BuildGate gate, GateDecision decision) {
+  Map<String, List<RuleCheck>> of(
+      BuildGate gate, GateDecision decision, List<SearchRegression> searched) {
     Map<String, List<RuleCheck>> all = new LinkedHashMap<>();
     Map<String, List<DecidedRow>> rows =
         decision.rows().stream().collect(groupingBy(DecidedRow::rule));
@@ -80,6 +83,18 @@ final class RuleChecks {
             gate.ruleOf(one.id().kind()),
             List.of(new RuleCheck(NOTES, Standing.UNDECIDED, message)),
             (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList());
+      }
+    }
+    for (SearchRegression found : searched) {
+      if (found.build().equals(gate.build.digest())
+          && !gate.accepts(Gate.OTHER_RESULTS, found.symptom())) {
+        String message =
+            "A search has shown that this build is worse than its baseline (%s): %s [%s]"
+                .formatted(found.symptom().anomaly(), found.example(), found.witness());
+        all.merge(
+            Gate.OTHER_RESULTS,
+            List.of(new RuleCheck("search", Standing.BROKEN, message)),
+            (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
       }
     }
     return all;

@@ -81,7 +81,7 @@ final class SecondOpinion {
     } catch (EnvironmentException offline) {
       return new RuleCheck(
           KEY,
-          use == KnossosUse.REQUIRED ? Standing.UNDECIDED : Standing.KEPT,
+          use == KnossosUse.REQUIRED ? Standing.UNDECIDED : Standing.SKIPPED,
           "Knossos did not run, so only Ordeal's engine checked linearizability: "
               + offline.getMessage());
     } catch (KnossosMissingException | IOException | HistoryFormatException broken) {

@@ -205,6 +205,11 @@ final class RunReading {
       return Optional.of(
           "%s never guaranteed to keep what the workload reads".formatted(info.system()));
     }
+    if (info.workload().equals(HoldTrial.NAME)
+        && results.acknowledgements().cells().stream()
+            .allMatch(cell -> cell.waits() == Waits.NOT_TESTED && !cell.required())) {
+      return Optional.of("no cell of the table was tested");
+    }
     return results.acknowledgements().cells().stream()
         .filter(
             cell ->

@@ -96,17 +96,20 @@ public record SearchScenario(RunScenario run) implements Scenario {
     return run.footprint();
   }
 
-  /** A run that the user has cut short leaves nothing, so that it cannot pass for a symptom. */
+  /** A run that the user has cut short leaves nothing, unless it has proven a failure. */
   @Override
   public Path execute(Testbed testbed, TryOrder order) throws IOException, InterruptedException {
     SystemUnderTest system = testbed.system(run.spec().withSystem(order.system()));
     Path directory = RunScenario.given(asFarAsKnownTo(system, run.spec())).execute(testbed, order);
-    if (testbed.interrupted()
-        && InconclusiveReason.byMachine(new RunDirectory(directory).readResults().inconclusive())) {
+    if (testbed.interrupted() && showsNothing(new RunDirectory(directory).readResults())) {
       var _ = FileTree.empty(order.invocation().store());
       testbed.stopIfAsked();
     }
     return directory;
+  }
+
+  private static boolean showsNothing(Results results) {
+    return InconclusiveReason.byMachine(results.inconclusive()) && results.failures().isEmpty();
   }
 
   /** Beside the trial as a whole, the result lists each fault that took effect. */

@@ -1,17 +1,22 @@
 package org.ordeal.suite.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.holds.AckTable.Waits;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.suite.trial.BuildName;
 
 /** Runs of several builds before one gate. */
@@ -140,6 +145,29 @@ class BuildTest {
     assertThat(decision.json().judged())
         .extracting(BuildName::digest)
         .containsExactly("cc33", "ee55");
+  }
+
+  @Test
+  void shouldTakeNoRejectedBuildOfItsOwnStoreAsTheBaseline() throws IOException {
+    Path store = directory.resolve("store");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), store);
+
+    for (Path baseline : List.of(Path.of(""), Path.of(" "), directory, store, link)) {
+      assertThatThrownBy(() -> GateSetup.of(POLICY).against(baseline).decide(store))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining(baseline.isAbsolute() ? "is being judged" : "is empty");
+    }
+    assertThatThrownBy(() -> GateSetup.of("baseline: ''\n" + POLICY))
+        .hasMessageStartingWith("policy.yaml:1: The baseline is empty");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_TESTED, false", "NO, true"})
+  void shouldPassNoTableOfWhichNothingWasTested(Waits cell, boolean open) throws IOException {
+    Path store = directory.resolve("table");
+    new FakeRun().waits(cell, false).writeTo(store);
+
+    assertThat(GateSetup.rule("workload: acknowledgements").decide(store).open()).isEqualTo(open);
   }
 
   private GateReport decide() {

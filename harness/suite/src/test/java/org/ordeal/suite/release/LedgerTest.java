@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -21,6 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.gate.Harm;
+import org.ordeal.gate.LossPlace;
+import org.ordeal.gate.Symptom;
+import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.ExitCode;
@@ -42,6 +47,7 @@ import org.ordeal.suite.Lines;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.ledger.ResultScan;
+import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.ledger.TryLedger;
 import org.ordeal.suite.release.ReleaseGate.Persistence;
 import org.ordeal.suite.trial.JudgedRun;
@@ -351,5 +357,60 @@ class LedgerTest {
     GateReport report = complete(GateSetup.of(policy).testing("reference"), scratch, LOSING);
 
     assertThat(report.open()).as("%s", report.rows()).isEqualTo(open);
+  }
+
+  @Test
+  void shouldCountEachTryOnceInACopyThatHasFollowedTheLinks() throws Exception {
+    Path store = scratch.resolve("store");
+    complete(setup(), store, LOSING, SOUND);
+    Path copy = scratch.resolve("copy");
+    try (Stream<Path> all = Files.walk(store, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path path : all.toList()) {
+        Files.copy(path, copy.resolve(store.relativize(path)));
+      }
+    }
+
+    assertThat(copy.resolve("latest/run.json")).isRegularFile();
+    assertThat(StoredTry.below(List.of(copy))).hasSize(2);
+    assertThat(setup().refusals(copy)).isEqualTo(setup().refusals(store));
+  }
+
+  @Test
+  void shouldSayWhenTheTriesWereMadeThatItReuses() throws Exception {
+    assertThat(complete(setup(), scratch, SOUND).summary(_ -> "").sections())
+        .noneMatch(section -> section.title().equals("Reused results"));
+
+    String minute = new TryLedger(scratch).read().entries().getFirst().id().startedAt();
+    assertThat(complete(setup(), scratch, SOUND).summary(_ -> "").sections())
+        .filteredOn(section -> section.title().equals("Reused results"))
+        .singleElement()
+        .asString()
+        .contains("2 tries", minute.substring(0, 16).replace('T', ' '));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "aa11, regression, '', false",
+    "aa11, larger, '', false",
+    "aa11, inherited, '', true",
+    "bb22, regression, '', true",
+    "aa11, regression, 'accept: [{fault: any-fault, anomaly: lost, reason: seen, until: 2030-01-01}]', true"
+  })
+  void shouldCloseForARegressionThatASearchHasProven(
+      String build, String answer, String accept, boolean open) throws Exception {
+    GateSetup setup = GateSetup.of("guarantees: [{}]\n" + accept).testing("reference");
+    TryLedger search = TryLedger.open(scratch.resolve("search/1234"));
+    var _ =
+        search.begin("reference", build, new TryId("kind", "", 0, 1, "2027-01-01T00:00:00Z", ""));
+    var lost = new Symptom(Symptom.ANY_FAULT, "lost", "", LossPlace.NONE, Harm.PLAIN_LOSS);
+    Files.writeString(
+        search.directory().resolve(ResultScan.SEARCH),
+        """
+        {"rows": [{"key": {"symptom": %s, "attribution": "%s"},
+                   "witness": {"directory": "tries/a", "example": "7 are lost."}}]}
+        """
+            .formatted(Documents.text(lost), answer));
+
+    assertThat(complete(setup, scratch, SOUND).open()).isEqualTo(open);
   }
 }

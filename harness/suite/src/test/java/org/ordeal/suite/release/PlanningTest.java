@@ -321,4 +321,25 @@ class PlanningTest {
     Files.write(file, (text + "name: 门禁").getBytes(Charset.forName("GBK")));
     assertThatThrownBy(() -> Policy.read(file)).hasMessageContaining(":7: This is not UTF-8");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "inSyncReplica: 2                      | Did you mean inSyncReplicas?",
+        "inSyncReplicas=2                      | inSyncReplicas: 2",
+        "inSyncReplicas: 2, inSyncReplicas: 1  | is there twice",
+        "flushIntervalCommitLog: 100ms         | flushIntervalCommitLog",
+        "transientStorePoolEnable: yes         | transientStorePoolEnable"
+      })
+  void shouldRefuseAPropertyThatTheBuildWouldIgnore(String properties, String cause) {
+    for (String list : List.of("guarantees: [{}]\nexplorations:", "name: a\nguarantees:")) {
+      String policy = "%s\n  - properties: {\n      %s}".formatted(list, properties);
+
+      assertThatThrownBy(() -> runs(GateSetup.of(policy)))
+          .isInstanceOf(UsageException.class)
+          .hasMessageStartingWith("policy.yaml:4: ")
+          .hasMessageContaining(cause);
+    }
+  }
 }

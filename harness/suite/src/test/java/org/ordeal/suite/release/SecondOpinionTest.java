@@ -60,6 +60,7 @@ class SecondOpinionTest {
 
     assertThat(decision.open()).isTrue();
     assertThat(decision.rows().getLast().text()).contains("Knossos did not run");
+    assertThat(decision.rows().getLast().skipped()).isTrue();
     assertThat(decide("required", "log", offline).open()).isFalse();
   }
 
