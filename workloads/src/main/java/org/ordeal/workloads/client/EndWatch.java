@@ -90,6 +90,14 @@ final class EndWatch {
             .allMatch(end -> lookedNanos - end.sinceNanos >= nanos);
   }
 
+  /** Returns whether every node has answered in the last look, and all serve the same ends. */
+  boolean agrees() {
+    return silent.isEmpty()
+        && held.values().stream()
+            .flatMap(ends -> ends.entrySet().stream())
+            .allMatch(end -> end.getValue().ends.served == furthest(end.getKey()));
+  }
+
   private long furthest(String queue) {
     return held.values().stream()
         .map(queues -> queues.get(queue))

@@ -54,7 +54,10 @@ final class FinalReader {
   private static final long REQUEST_MILLIS = 3_000;
   private static final long LOOK_MILLIS = 250;
 
-  /** A look takes three requests for each queue and node, so ends that rest are seen less often. */
+  /**
+   * A look takes three requests for each queue and node, so ends that agree or rest are seen less
+   * often.
+   */
   private static final long RESTING_LOOK_MILLIS = 1_000;
 
   private static final int PAIRS_PER_OPERATION = 512;
@@ -169,7 +172,8 @@ final class FinalReader {
       }
       copied =
           still && haveCopiedLogs(nodes); // The next look shows whether that has moved a queue.
-      boolean resting = watch.stillFor(TimeUnit.MILLISECONDS.toNanos(RESTING_LOOK_MILLIS));
+      boolean resting =
+          watch.agrees() || watch.stillFor(TimeUnit.MILLISECONDS.toNanos(RESTING_LOOK_MILLIS));
       Thread.sleep(resting ? RESTING_LOOK_MILLIS : LOOK_MILLIS);
     }
   }

@@ -5,18 +5,34 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.recorder.RecordedProcess;
 
 /** A reader that polls a queue from its first offset on, until it is interrupted. */
 public final class QueueFollower {
 
   private static final long IDLE_MILLIS = 100;
 
+  /** The longest pause between two polls of a master that has nothing new. */
+  private static final long MAX_IDLE_MILLIS = 400;
+
   private QueueFollower() {}
 
-  /** A reader that asks the master of the queue's group. */
+  /**
+   * A reader that asks the master of the queue's group. It pauses once it is near the end, and
+   * longer each time that nothing comes: its polls would otherwise be most of all requests.
+   */
   public static Background of(Operations operations, Layout.Queue queue) {
-    return following((process, offset) -> operations.poll(process, queue, offset));
+    AtomicLong offset = new AtomicLong();
+    AtomicLong pauseMillis = new AtomicLong(IDLE_MILLIS);
+    return process -> {
+      long from = offset.get();
+      offset.set(operations.poll(process, queue, from));
+      long messages = offset.get() - from;
+      pauseMillis.set(
+          messages > 0 ? IDLE_MILLIS : Math.min(2 * pauseMillis.get(), MAX_IDLE_MILLIS));
+      if (messages < BrokerWire.PULL_MESSAGES / 4) {
+        Thread.sleep(pauseMillis.get());
+      }
+    };
   }
 
   /**
@@ -25,14 +41,17 @@ public final class QueueFollower {
    * that anybody serves the queue.
    */
   public static Background ofAnyReplica(Operations operations, Layout.Queue queue) {
-    return following(
-        (process, offset) -> {
-          long next = operations.pollAnyReplica(process, queue, offset);
-          if (next == offset && offset > 0) {
-            operations.pollAnyReplica(process, queue, offset / 2);
-          }
-          return next;
-        });
+    AtomicLong offset = new AtomicLong();
+    return process -> {
+      long from = offset.get();
+      offset.set(operations.pollAnyReplica(process, queue, from));
+      if (offset.get() == from) {
+        if (from > 0) {
+          operations.pollAnyReplica(process, queue, from / 2);
+        }
+        Thread.sleep(IDLE_MILLIS);
+      }
+    };
   }
 
   /**
@@ -49,20 +68,6 @@ public final class QueueFollower {
         }
       }
       Thread.sleep(3 * IDLE_MILLIS);
-    };
-  }
-
-  private interface Poll {
-    long from(RecordedProcess process, long offset) throws InterruptedException;
-  }
-
-  private static Background following(Poll poll) {
-    AtomicLong offset = new AtomicLong();
-    return process -> {
-      long next = poll.from(process, offset.get());
-      if (offset.getAndSet(next) == next) {
-        Thread.sleep(IDLE_MILLIS);
-      }
     };
   }
 }
