@@ -38,6 +38,8 @@ public record Note(NoteKind kind, @JsonProperty("sentence") String message) {
   public enum NoteKind implements Labeled {
     /** A node ended by itself and came back when it was started again. */
     NODE_ENDED,
+    /** A thread of a simulated server exceeded its budget of steps. */
+    HOT_THREAD,
     /** The load fell short of its rate. */
     LOAD_SHORT,
     /** The load was more than the cluster carried before its first fault. */

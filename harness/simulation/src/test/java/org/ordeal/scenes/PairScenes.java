@@ -110,9 +110,34 @@ public final class PairScenes {
           LockSupport.parkNanos(left);
         }
         latest = Math.max(latest, System.nanoTime() - due);
-        pool.execute(() -> {});
+        pool.execute(() -> SimulatedThread.caller().didSend());
       }
     }
     return latest < 15_000_000;
+  }
+
+  /** Returns whether a server that never waits for long is slowed down. */
+  public static Object serveInAHotLoop() throws InterruptedException {
+    return requestsInAMinute(10_000) < 400_000;
+  }
+
+  /** Returns whether a server that works each millisecond keeps its pace. */
+  public static Object serveSteadily() throws InterruptedException {
+    return requestsInAMinute(1_000_000) > 50_000;
+  }
+
+  private static long requestsInAMinute(long pauseNanos) throws InterruptedException {
+    long[] requests = {0};
+    Stage.start(
+        () -> {
+          Thread.currentThread().setName("pull-1");
+          while (true) {
+            requests[0]++;
+            SimulatedThread.caller().didSend();
+            LockSupport.parkNanos(pauseNanos);
+          }
+        });
+    Thread.sleep(60_000);
+    return requests[0];
   }
 }

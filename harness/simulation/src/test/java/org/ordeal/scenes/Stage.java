@@ -20,6 +20,7 @@ final class Stage {
     var setup =
         new ProcessSetup(
             "other",
+            true,
             InetAddress.ofLiteral("127.0.0.2"),
             Map.of(),
             Map.of(),

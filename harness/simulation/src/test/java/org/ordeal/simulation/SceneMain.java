@@ -10,6 +10,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.ordeal.simulation.kernel.KernelReport;
 import org.ordeal.simulation.kernel.KernelSettings;
 import org.ordeal.simulation.kernel.ProcessSetup;
@@ -42,7 +43,14 @@ final class SceneMain {
                 }
               });
       out.println(
-          result[0] + "\t" + report.fingerprint() + "\t" + String.join(" ", report.doubts()));
+          result[0]
+              + "\t"
+              + report.fingerprint()
+              + "\t"
+              + String.join(" ", report.doubts())
+              + report.hotThreads().stream()
+                  .map(hot -> "hot: " + hot.thread())
+                  .collect(Collectors.joining()));
     }
   }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.scenes.MemoryScenes;
 import org.ordeal.scenes.NetworkScenes;
 import org.ordeal.scenes.PairScenes;
 import org.ordeal.scenes.ThreadScenes;
@@ -128,9 +131,26 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"parkAfterASleep, true false", "paceALoad, true"})
+  @CsvSource({"parkAfterASleep, true false", "paceALoad, true", "serveSteadily, true"})
   void shouldWaitAsLongAsAMachineDoes(String scene, String result) throws IOException {
     assertResult(PairScenes.class, scene, result);
+  }
+
+  @Test
+  void shouldSlowDownAndNameAThreadBeyondItsBudget() throws IOException {
+    Played played = jvm.play(PairScenes.class, "serveInAHotLoop", 1);
+
+    assertThat(played.result()).isEqualTo("true");
+    assertThat(played.doubts()).isEqualTo("hot: pull-N");
+  }
+
+  @Test
+  void shouldFreeTheNativeMemoryOfAnEarlierTrial() throws IOException {
+    assertThat(jvm.play(MemoryScenes.class, "leaveAnArena", 1).result()).isEqualTo("true");
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> jvm.play(MemoryScenes.class, "collect", 1).result().equals("false"));
   }
 
   @Test

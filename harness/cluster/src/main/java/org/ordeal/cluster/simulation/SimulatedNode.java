@@ -161,6 +161,7 @@ final class SimulatedNode extends ServerNode {
       var setup =
           new ProcessSetup(
               name(),
+              member.kind() != NodeKind.CLIENT,
               ownAddress,
               properties(program),
               program.environment(),

@@ -16,6 +16,7 @@ import org.ordeal.cluster.simulation.worker.WorkerMain;
 import org.ordeal.cluster.simulation.worker.WorkerPool;
 import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.Note;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.Documents;
@@ -65,7 +66,7 @@ final class SimulatedRun {
     if (twice) {
       doubtOfRepetition(run, facts).ifPresent(doubts::add);
     }
-    amendEvidence(run, doubts);
+    amendEvidence(run, doubts, end.hotThreads());
     return true;
   }
 
@@ -100,6 +101,7 @@ final class SimulatedRun {
         .run(
             new TrialOrder(
                 plan.request().seed(),
+                (long) plan.ratePerSecond(),
                 run.path().toAbsolutePath().toString(),
                 builds.stream().map(this::ordered).toList(),
                 SimulatedDriver.class.getName(),
@@ -120,8 +122,9 @@ final class SimulatedRun {
     }
   }
 
-  /** Adds the simulator's doubts, and names files as the user finds them. */
-  private static void amendEvidence(RunDirectory run, List<String> doubts) throws IOException {
+  /** Adds the simulator's doubts and hot threads, and names files as the user finds them. */
+  private static void amendEvidence(RunDirectory run, List<String> doubts, List<String> hotThreads)
+      throws IOException {
     RunEvidence seen = run.evidence().orElseThrow();
     String quoted = Documents.text(run.path().toString());
     String text =
@@ -130,6 +133,9 @@ final class SimulatedRun {
     RunEvidence amended = Documents.strict("The evidence", text, RunEvidence.class);
     for (String doubt : doubts) {
       amended = amended.with(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, doubt));
+    }
+    for (String hotThread : hotThreads) {
+      amended = amended.with(new Note(Note.NoteKind.HOT_THREAD, hotThread));
     }
     run.write(amended);
   }

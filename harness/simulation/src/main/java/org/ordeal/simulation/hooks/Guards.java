@@ -1,5 +1,6 @@
 package org.ordeal.simulation.hooks;
 
+import java.lang.ref.Cleaner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,17 @@ public final class Guards {
    */
   public static boolean outlivesTrial(String prefix, String suffix, Object directory) {
     return inside() && Mounts.find(directory.toString()) == null;
+  }
+
+  /**
+   * Returns whether the action of a cleaner may refer to objects of a simulated program. Those of
+   * arenas and of zlib only free native memory, which nobody else would free.
+   */
+  public static boolean cleansProgram(Cleaner cleaner, Object owner, Runnable action) {
+    String type = action.getClass().getName();
+    return inTrial()
+        && !type.startsWith("jdk.internal.foreign.")
+        && !type.startsWith("java.util.zip.");
   }
 
   public static boolean isOnDisk(Path path) {

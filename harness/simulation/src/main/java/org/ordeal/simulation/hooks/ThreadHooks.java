@@ -145,7 +145,7 @@ public final class ThreadHooks {
   }
 
   /** A registered action, such as that of an executor, would keep a killed process alive. */
-  @Diverts("java/lang/ref/Cleaner.register")
+  @Diverts(value = "java/lang/ref/Cleaner.register", when = "cleansProgram")
   public static Cleaner.Cleanable cleanByHand(Cleaner cleaner, Object owner, Runnable action) {
     return new FutureTask<>(action, true)::run;
   }

@@ -25,19 +25,8 @@ public final class Kernel {
   /** Wall-clock time at the start of each trial: 2026-01-01T12:00Z. */
   public static final long ORIGIN_MILLIS = 1_767_268_800_000L;
 
-  private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
-
-  /** Mean time by which a timeout is late, as with Linux's default timer slack. */
-  private static final long LATE_NANOS = 50_000;
-
-  /** A long timeout may be later, by a hundredth of its length and at most about this. */
-  private static final long MAX_SLACK_NANOS = 1 << 22;
-
   /** A thread's own random numbers begin anew every 2^27 ns, which is 134 ms. */
   private static final int RESEED_BITS = 27;
-
-  /** Mean time by which a thread is late that has long polled in vain. */
-  private static final long MAX_POLL_NANOS = 100_000_000;
 
   private static volatile @Nullable Kernel running;
 
@@ -52,8 +41,10 @@ public final class Kernel {
   private final Thread carrier = Thread.currentThread();
   private final Alarms alarms = new Alarms();
   private final ReadyThreads ready;
+  private final Timeouts timeouts;
   private final Set<SimulatedProcess> processes = new LinkedHashSet<>();
   private final Set<String> doubts = new LinkedHashSet<>();
+  private final Set<KernelReport.HotThread> hotThreads = new LinkedHashSet<>();
 
   private @Nullable SimulatedThread stepping;
   private long nanos;
@@ -67,6 +58,7 @@ public final class Kernel {
     this.settings = settings;
     this.dice = new Dice(settings.seed());
     this.brake = new SpinBrake(this, settings.spinningLoops());
+    this.timeouts = new Timeouts(dice, alarms);
     this.ready = new ReadyThreads(this);
   }
 
@@ -100,7 +92,8 @@ public final class Kernel {
       ready.clear();
       monitors.clear();
     }
-    return new KernelReport(finished, List.copyOf(doubts), steps, nanos, fingerprint);
+    return new KernelReport(
+        finished, List.copyOf(doubts), List.copyOf(hotThreads), steps, nanos, fingerprint);
   }
 
   private void runFirst(SimulatedProcess.EntryPoint main) {
@@ -118,7 +111,7 @@ public final class Kernel {
   }
 
   private void jump() {
-    if (alarms.nextNanos() >= NEVER_NANOS) {
+    if (alarms.nextNanos() >= Timeouts.NEVER_NANOS) {
       doubt("All simulated threads wait for ever.");
       stopped = true;
     } else {
@@ -174,8 +167,8 @@ public final class Kernel {
       stopped = true;
       return;
     }
-    if (stepping != null && stepping != thread) {
-      stepping.didSend();
+    if (stepping != thread && thread.delayNanos < 0) {
+      thread.cause = stepping == null ? null : stepping.cause;
     }
     ready.add(thread);
   }
@@ -204,6 +197,10 @@ public final class Kernel {
     long family = Keys.of(process.key(), familyOf(facade));
     long id = 1 + (dice.rollNext(family) >>> 16);
     var thread = new SimulatedThread(this, process, facade, family, id);
+    if (process.setup().server()) {
+      thread.budget =
+          process.budgets.computeIfAbsent(family, _ -> new StepBudget(settings.stepsPerSecond()));
+    }
     process.threads.add(thread);
     thread.virtual.start();
   }
@@ -230,39 +227,9 @@ public final class Kernel {
     var _ = alarms.add(nanos + delayNanos, action);
   }
 
-  /**
-   * Ends the timed wait of a thread. It is a little late, as on a real machine. A thread that keeps
-   * polling without sending or storing anything waits about as long as it has polled in vain, up to
-   * a tenth of a second, as it could on a busy machine: such threads would otherwise make most of
-   * all steps.
-   */
+  /** Ends the timed wait of a thread, as {@link Timeouts} says. */
   public Future<?> timeout(SimulatedThread thread, long delayNanos, Runnable action) {
-    long delay = Math.min(delayNanos, NEVER_NANOS);
-    long idleNanos = thread.idleNanos;
-    long slack = Math.clamp(Long.highestOneBit(delay / 128), LATE_NANOS, MAX_SLACK_NANOS);
-    long timely = dice.nextPoint(thread.family, nanos + delay + LATE_NANOS / 2, slack);
-    long due = delay < idleNanos ? Math.max(timely, lateWakeUp(thread)) : timely;
-    long taken = delay + due - timely;
-    long stores = thread.process.pollers.stores();
-    thread.idleNanos = 0; // stays so if something else ends the wait
-    Alarms.Alarm alarm =
-        alarms.add(
-            due,
-            () -> {
-              boolean inVain = !thread.sleeping || stores == thread.process.pollers.stores();
-              thread.idleNanos = inVain ? Math.min(MAX_POLL_NANOS, idleNanos + taken) : 0;
-              action.run();
-            });
-    if (thread.sleeping && taken > delay) {
-      thread.process.pollers.add(alarm, timely, delay);
-    }
-    return alarm;
-  }
-
-  private long lateWakeUp(SimulatedThread poller) {
-    long idleNanos = poller.idleNanos;
-    long cellNanos = Math.max(1, Long.highestOneBit(idleNanos / 2));
-    return dice.nextPoint(poller.family, nanos + idleNanos * 3 / 4, cellNanos);
+    return timeouts.add(thread, nanos, delayNanos, action);
   }
 
   /** Lets time pass for a thread that sleeps where it cannot give up the processor. */
@@ -296,6 +263,12 @@ public final class Kernel {
   /** Records, in a sentence, that the simulator itself may have changed the outcome. */
   public void doubt(String sentence) {
     doubts.add(sentence);
+  }
+
+  /** Records that the pool of a thread has used up its {@link StepBudget}. */
+  void overBudget(SimulatedThread thread) {
+    String pool = thread.facade().getName().replaceAll("\\d+", "N");
+    hotThreads.add(new KernelReport.HotThread(thread.process.name(), pool));
   }
 
   /** Ends the trial at once. Never returns; the result is for the caller's {@code throw}. */

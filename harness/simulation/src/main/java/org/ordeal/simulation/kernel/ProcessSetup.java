@@ -7,6 +7,7 @@ import java.util.Map;
 /**
  * What a process gets from its host.
  *
+ * @param server whether it is under test, so that its threads have a budget of steps
  * @param address on which it listens if it asks for all addresses
  * @param properties system properties, laid over those of the JVM
  * @param console takes its standard output and error; closed when it ends
@@ -14,6 +15,7 @@ import java.util.Map;
  */
 public record ProcessSetup(
     String name,
+    boolean server,
     InetAddress address,
     Map<String, String> properties,
     Map<String, String> environment,
@@ -30,6 +32,7 @@ public record ProcessSetup(
   public static ProcessSetup plain(String name, ClassLoader loader) {
     return new ProcessSetup(
         name,
+        false,
         InetAddress.getLoopbackAddress(),
         Map.of(),
         System.getenv(),
@@ -39,6 +42,6 @@ public record ProcessSetup(
   }
 
   public ProcessSetup withConsole(OutputStream other) {
-    return new ProcessSetup(name, address, properties, environment, other, clock, loader);
+    return new ProcessSetup(name, server, address, properties, environment, other, clock, loader);
   }
 }

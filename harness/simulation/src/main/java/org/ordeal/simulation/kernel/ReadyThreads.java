@@ -40,8 +40,9 @@ final class ReadyThreads {
   /** Takes a thread that has been woken, or that has just yielded. */
   void add(SimulatedThread thread) {
     long now = kernel.nanos();
-    if (thread.delayNanos > 0) {
-      addLater(thread, thread.delayNanos);
+    long delayNanos = Math.max(thread.delayNanos, waitForBudget(thread));
+    if (delayNanos > 0) {
+      addLater(thread, delayNanos);
     } else if (thread.steppedNanos == now && thread.stepsInInstant > MAX_STEPS_IN_INSTANT) {
       addLater(thread, MIN_DELAY_NANOS);
     } else if (thread.preempted) {
@@ -52,6 +53,15 @@ final class ReadyThreads {
     } else {
       addWoken(thread);
     }
+  }
+
+  private long waitForBudget(SimulatedThread thread) {
+    StepBudget budget = thread.budget;
+    long waitNanos = budget == null ? 0 : budget.spend(kernel.nanos());
+    if (budget != null && waitNanos > 0 && budget.exceedsFirst()) {
+      kernel.overBudget(thread);
+    }
+    return waitNanos;
   }
 
   /** Now and then a thread starts late: or nobody could see a task on its way to a pool. */

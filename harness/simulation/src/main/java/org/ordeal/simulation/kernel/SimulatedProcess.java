@@ -27,6 +27,7 @@ public final class SimulatedProcess {
   }
 
   final Set<SimulatedThread> threads = new LinkedHashSet<>();
+  final Map<Long, StepBudget> budgets = new HashMap<>();
   final LatePollers pollers = new LatePollers();
   ProcessStatics statics = new ProcessStatics();
   @Nullable Tripwire tripwire;

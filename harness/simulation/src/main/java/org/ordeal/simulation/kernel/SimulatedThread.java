@@ -57,6 +57,17 @@ public final class SimulatedThread implements Executor {
   /** Time for which only timeouts have ended its waits, with nothing sent or stored. */
   long idleNanos;
 
+  /** The thread whose timeout has led to this thread's present work; null if something else has. */
+  @Nullable SimulatedThread cause;
+
+  /** Set if its last timeout has led to a send or a store since it began to wait again. */
+  boolean causedWork;
+
+  Timeouts.@Nullable TimedWait timedWait;
+
+  /** Null unless it belongs to a server. */
+  @Nullable StepBudget budget;
+
   /** Whether it waits in {@code sleep}, which nobody ends when there is work. */
   boolean sleeping;
 
@@ -126,6 +137,8 @@ public final class SimulatedThread implements Executor {
     ended = true;
     facade = null;
     resumption = null;
+    cause = null;
+    timedWait = null;
     JdkThreads.setStack(JdkThreads.continuation(virtual), null);
     JdkThreads.clearReferences(virtual);
     JdkThreads.setParkBlocker(virtual, null);
@@ -169,15 +182,28 @@ public final class SimulatedThread implements Executor {
   /** Notes that it has written to a file or a direct buffer, for which another thread may poll. */
   public void didStore() {
     if (undisturbed == 0) {
-      idleNanos = 0;
+      foundWork();
       process.pollers.hurry(kernel.nanos());
       kernel.brake.stored(this);
     }
   }
 
-  /** Notes that it has sent something or woken another thread, and so is no idle poller. */
+  /** Notes that it has sent something, and so is no idle poller. */
   public void didSend() {
+    foundWork();
+  }
+
+  private void foundWork() {
     idleNanos = 0;
+    SimulatedThread poller = cause;
+    cause = null;
+    if (poller != null) {
+      poller.idleNanos = 0;
+      poller.causedWork = true;
+      if (poller.timedWait != null) {
+        poller.timedWait.endOnTime();
+      }
+    }
   }
 
   /** Begins a section in which it is neither preempted nor braked. */

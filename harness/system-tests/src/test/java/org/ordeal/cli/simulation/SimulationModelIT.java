@@ -43,6 +43,7 @@ class SimulationModelIT {
     var order =
         new TrialOrder(
             1,
+            1_000,
             directory.toString(),
             List.of(new TrialOrder.OrderedBuild(build.classPath(), build.digest(), Set.of())),
             ConformanceDriver.class.getName(),

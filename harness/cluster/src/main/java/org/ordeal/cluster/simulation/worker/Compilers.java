@@ -28,14 +28,22 @@ enum Compilers {
    */
   private static final Duration LONG_WORK = Duration.ofMinutes(4);
 
+  /** Trials of a gate that take about as long with the quick code. */
+  private static final int MANY_TRIALS = 30;
+
   final ImmutableList<String> options;
 
   Compilers(ImmutableList<String> options) {
     this.options = options;
   }
 
-  /** Returns those for a processor that has simulated for some time, and may go on as long. */
-  static Compilers after(Duration simulating) {
-    return simulating.compareTo(LONG_WORK) < 0 ? QUICK : THOROUGH;
+  /**
+   * Returns those for one processor.
+   *
+   * @param simulating for how long it has simulated; it may go on as long
+   * @param expectedTrials how many trials were announced for it
+   */
+  static Compilers of(Duration simulating, int expectedTrials) {
+    return simulating.compareTo(LONG_WORK) < 0 && expectedTrials < MANY_TRIALS ? QUICK : THOROUGH;
   }
 }

@@ -12,8 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
@@ -36,7 +38,7 @@ final class SimulationWorker {
   /** Builds whose classes one worker holds. */
   private static final int MAX_BUILDS = 3;
 
-  /** Memory at which a worker is replaced: a killed RocksDB leaves native memory behind. */
+  /** Memory at which a worker is replaced, should a build leave native memory behind. */
   private static final long MAX_RESIDENT_KIB = WorkerPool.MEBIBYTES << 10;
 
   private static final List<String> FLAGS =
@@ -114,25 +116,27 @@ final class SimulationWorker {
     return directory.resolve("errors.txt");
   }
 
-  /** Returns whether it can run an order: it loads no build twice, and adds no second RocksDB. */
-  boolean accepts(TrialOrder order) {
-    Map<List<String>, OrderedBuild> all = new HashMap<>(loadedBuilds);
-    for (OrderedBuild build : order.builds()) {
-      OrderedBuild loaded = all.put(build.classPath(), build);
-      if (loaded != null && !loaded.equals(build)) {
-        return false;
-      }
-    }
+  /**
+   * Returns whether it has ended, has grown too large, or holds former files of an order's build.
+   */
+  boolean isWornOut(TrialOrder order) {
+    return !process.isAlive()
+        || residentKib() >= MAX_RESIDENT_KIB
+        || order.builds().stream()
+            .anyMatch(build -> !loadedBuilds.getOrDefault(build.classPath(), build).equals(build));
+  }
+
+  /** Returns whether it has room for the builds of an order, and they add no second RocksDB. */
+  boolean canLoad(TrialOrder order) {
+    Set<List<String>> all = new HashSet<>(loadedBuilds.keySet());
+    order.builds().forEach(build -> all.add(build.classPath()));
     long rocksDbs =
-        all.keySet().stream()
+        all.stream()
             .flatMap(build -> RocksDbHandles.jarIn(build.stream().map(Path::of).toList()).stream())
             .map(RocksDbHandles::versionOf)
             .distinct()
             .count();
-    return process.isAlive()
-        && residentKib() < MAX_RESIDENT_KIB
-        && all.size() <= MAX_BUILDS
-        && (rocksDbs <= 1 || all.size() == loadedBuilds.size());
+    return all.size() <= MAX_BUILDS && (rocksDbs <= 1 || all.size() == loadedBuilds.size());
   }
 
   private long residentKib() {
@@ -170,6 +174,7 @@ final class SimulationWorker {
   private TrialEnd exchange(TrialOrder order, BiConsumer<String, String> listener)
       throws InterruptedException {
     List<String> doubts = new ArrayList<>();
+    List<String> hotThreads = new ArrayList<>();
     try {
       orders.writeObject(order);
       orders.reset();
@@ -184,8 +189,9 @@ final class SimulationWorker {
         String text = event.text();
         switch (kind) {
           case WorkerMain.DOUBT -> doubts.add(text);
+          case WorkerMain.HOT_THREAD -> hotThreads.add(text);
           case WorkerMain.FINISHED, WorkerMain.BROKEN -> {
-            return new TrialEnd(kind.equals(WorkerMain.FINISHED), doubts, text);
+            return new TrialEnd(kind.equals(WorkerMain.FINISHED), doubts, hotThreads, text);
           }
           default -> listener.accept(kind, text);
         }
@@ -194,7 +200,7 @@ final class SimulationWorker {
       doubts.add(
           "The JVM of the simulation ended with exit code %d: %s"
               .formatted(process.waitFor(), keepErrors(Path.of(order.directory()))));
-      return new TrialEnd(false, doubts, "");
+      return new TrialEnd(false, doubts, hotThreads, "");
     }
   }
 

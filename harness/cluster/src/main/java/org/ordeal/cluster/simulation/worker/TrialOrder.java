@@ -8,6 +8,7 @@ import org.ordeal.cluster.systems.ExecutedCode;
 /**
  * One trial for a worker.
  *
+ * @param rate operations a second of its load, from which the budget of steps follows
  * @param directory where the trial writes; inside, it is always {@link WorkerMain#ROOT}
  * @param builds each build that it starts
  * @param driver name of a {@code BiConsumer<String, BiConsumer<String, String>>} on the harness's
@@ -15,7 +16,12 @@ import org.ordeal.cluster.systems.ExecutedCode;
  *     by kind and text
  */
 public record TrialOrder(
-    long seed, String directory, List<OrderedBuild> builds, String driver, String request)
+    long seed,
+    long rate,
+    String directory,
+    List<OrderedBuild> builds,
+    String driver,
+    String request)
     implements Serializable {
 
   /**

@@ -45,6 +45,7 @@ public final class WorkerMain {
   static final String LOG = "harness.log";
 
   static final String DOUBT = "doubt";
+  static final String HOT_THREAD = "hot-thread";
   static final String FINISHED = "finished";
   static final String BROKEN = "broken";
 
@@ -102,7 +103,12 @@ public final class WorkerMain {
       long breakNanos =
           (long) (1e9 * Double.parseDouble(System.getProperty("ordeal.simulation.break", "-1")));
       var settings =
-          new KernelSettings(order.seed(), RocketmqPolicy.SPINNING_LOOPS, trace, breakNanos);
+          new KernelSettings(
+              order.seed(),
+              RocketmqPolicy.SPINNING_LOOPS,
+              KernelSettings.stepsPerSecondAt(order.rate()),
+              trace,
+              breakNanos);
       var console = new FileOutputStream(ROOT.resolve(LOG).toFile(), true);
       ProcessSetup setup = ProcessSetup.plain("harness", harness).withConsole(console);
       report = simulation.run(settings, ROOT, setup, () -> drive(order, harness));
@@ -113,6 +119,12 @@ public final class WorkerMain {
       ExecutedCode.write(ROOT, passed);
     }
     report.doubts().forEach(doubt -> send(DOUBT, doubt));
+    for (KernelReport.HotThread hot : report.hotThreads()) {
+      send(
+          HOT_THREAD,
+          "The thread %s of %s ran in a hot loop, and was slowed down."
+              .formatted(hot.thread(), hot.process()));
+    }
     send(
         report.finished() ? FINISHED : BROKEN,
         "simulated %d s in %,d steps and %.1f s of processor time; fingerprint %016x"

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,13 +15,16 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.simulation.patch.JdkPatch;
 
 /**
- * The warm JVMs that simulate, at most one for each processor. They end with this JVM, however it
- * ends. Thread-safe.
+ * The warm JVMs that simulate, of which at most one for each processor works. They end with this
+ * JVM, however it ends. Thread-safe.
  */
 public final class WorkerPool implements AutoCloseable {
 
   /** The memory that one worker may keep between two trials. */
   public static final long MEBIBYTES = 2_048;
+
+  /** Two builds with different releases of RocksDB cannot share a JVM, and both must stay warm. */
+  private static final int WORKERS_PER_PROCESSOR = 2;
 
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
   private static final WorkerPool SHARED = new WorkerPool(optionsOfUser());
@@ -31,6 +35,8 @@ public final class WorkerPool implements AutoCloseable {
 
   /** Processor time of all trials so far. */
   private final AtomicLong spentNanos = new AtomicLong();
+
+  private final AtomicInteger expectedTrials = new AtomicInteger();
 
   /** The most trials that have run at once. */
   private final AtomicInteger busiest = new AtomicInteger();
@@ -48,6 +54,14 @@ public final class WorkerPool implements AutoCloseable {
   private static List<String> optionsOfUser() {
     String options = System.getenv().getOrDefault(SimulationWorker.OPTIONS, "").strip();
     return options.isEmpty() ? List.of() : List.of(options.split("\\s+"));
+  }
+
+  /**
+   * Announces that a command is about to make at least so many trials. Long work then gets the
+   * optimizing compiler from its first trial, and not only after minutes.
+   */
+  public void expect(int trials) {
+    expectedTrials.accumulateAndGet(trials, Math::max);
   }
 
   /**
@@ -81,19 +95,38 @@ public final class WorkerPool implements AutoCloseable {
   }
 
   private SimulationWorker workerFor(TrialOrder order) {
+    int atOnce = busiest.accumulateAndGet(PROCESSORS - processors.availablePermits(), Math::max);
     Compilers compilers =
-        Compilers.after(
-            Duration.ofNanos(
-                spentNanos.get()
-                    / busiest.accumulateAndGet(
-                        PROCESSORS - processors.availablePermits(), Math::max)));
-    for (SimulationWorker warm = idle.poll(); warm != null; warm = idle.poll()) {
+        Compilers.of(
+            Duration.ofNanos(spentNanos.get() / atOnce), expectedTrials.get() / PROCESSORS);
+    return takeWarm(order, compilers).orElseGet(() -> start(compilers));
+  }
+
+  /** Ends the workers that are of no more use, and takes the last used one that fits an order. */
+  private synchronized Optional<SimulationWorker> takeWarm(TrialOrder order, Compilers compilers) {
+    for (SimulationWorker warm : idle) {
       // A further processor lowers the average, which is no reason to give up thorough code.
-      if (warm.compilers().compareTo(compilers) >= 0 && warm.accepts(order)) {
-        return warm;
+      if (warm.compilers().compareTo(compilers) < 0 || warm.isWornOut(order)) {
+        end(warm);
+      } else if (warm.canLoad(order) && idle.remove(warm)) {
+        return Optional.of(warm);
       }
+    }
+    SimulationWorker oldest = idle.peekLast();
+    int busy = PROCESSORS - processors.availablePermits();
+    if (oldest != null && idle.size() + busy > WORKERS_PER_PROCESSOR * busiest.get()) {
+      end(oldest);
+    }
+    return Optional.empty();
+  }
+
+  private void end(SimulationWorker warm) {
+    if (idle.remove(warm)) {
       warm.end();
     }
+  }
+
+  private SimulationWorker start(Compilers compilers) {
     try {
       return new SimulationWorker(patch(), compilers, options);
     } catch (JdkPatch.UnknownJdkException unknown) {

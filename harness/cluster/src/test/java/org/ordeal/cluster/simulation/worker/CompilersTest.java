@@ -16,8 +16,9 @@ class CompilersTest {
 
   @Test
   void shouldCompileThoroughlyOnlyForLongWork() {
-    assertThat(Compilers.after(Duration.ofSeconds(30))).isEqualTo(Compilers.QUICK);
-    assertThat(Compilers.after(Duration.ofMinutes(5))).isEqualTo(Compilers.THOROUGH);
+    assertThat(Compilers.of(Duration.ofSeconds(30), 5)).isEqualTo(Compilers.QUICK);
+    assertThat(Compilers.of(Duration.ofMinutes(5), 0)).isEqualTo(Compilers.THOROUGH);
+    assertThat(Compilers.of(Duration.ZERO, 100)).isEqualTo(Compilers.THOROUGH);
   }
 
   /** No other test simulates for long enough to start a thorough worker. */
