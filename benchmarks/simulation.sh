@@ -1,8 +1,11 @@
 #!/usr/bin/env bash
 # Measures the simulation. Each row has a run's exit code, faults, lost messages, hash of the history,
-# failures and options.
+# failures, their anomalies, and options.
 #
 #   benchmarks/simulation.sh speed [N]     faults a minute: N simulated trials (14), and one real cluster
+#   benchmarks/simulation.sh pairs [N] [BUILD...]
+#                                          N pairs (100) of the gate's trials on 5.5.1 and each build: a harmless one
+#                                          that changes timing, 5.5.0 and 5.4.0. It goes on from the rows in DIR.
 #   benchmarks/simulation.sh repeat [N]    N seeds (100) over all topologies, in two JVMs and two orders
 #   benchmarks/simulation.sh power [N]     N seeds (100) of a power loss of one broker, for each flush mode
 #   benchmarks/simulation.sh findings [N]  each finding that has a specification, with N seeds (1)
@@ -54,7 +57,37 @@ trial_like() { # a rule of the first policy
   esac | sed 's/$/ --flush=sync --nameservers=1 --runtime=simulation --seed=1/'
 }
 
+gate_trials() { # count; trials like those of the first policy, of which each fifth has all features
+  local seed cluster fault faults=(kill partition power-loss pause power-loss:all cut-off restart)
+  local clusters=('controller --hardened' dledger single 'sync-master --hardened' 'controller --hardened' dledger)
+  for ((seed = 1; seed <= $1; seed++)); do
+    cluster="${clusters[seed % ${#clusters[@]}]}"
+    fault="${faults[seed % ${#faults[@]}]}"
+    [ "$cluster $fault" != 'single cut-off' ] || fault='kill'
+    if ((seed % 5)); then printf 'durability --rate=40'; else printf 'application --rate=10 --clients=1'; fi
+    echo " --topology=$cluster --faults=$fault --rounds=1 --flush=sync --nameservers=1 --runtime=simulation --seed=$seed"
+  done
+}
+
 case "${1:-}" in
+  pairs)
+    builds=("${@:3}")
+    [ $# -gt 2 ] || builds=(timing 5.5.0 5.4.0)
+    if [ ! -d "$DIR/timing" ]; then
+      "$root/ordeal" dev detect "$root/benchmarks/forks/timing.yaml" --build "$DIR/timing" >&2
+      echo timing >"$DIR/timing/conf/forks"
+    fi
+    touch "$DIR/pairs"
+    gate_trials "${2:-100}" | while read -r trial; do
+      for build in 5.5.1 "${builds[@]/#timing/dist:$DIR/timing}"; do echo "$trial --system=$build"; done
+    done | { grep -vxFf <(cut -d' ' -f7- "$DIR/pairs") || true; } | series "$THREADS" | tee -a "$DIR/pairs" >&2
+    # Symptoms are the verdict, the anomalies, and whether a message was lost.
+    awk '{ build = $NF; seed = $(NF - 1); symptoms = $1 $6 ($3 > 0) }
+      build == "--system=5.5.1" { history[seed] = $4; known[seed] = symptoms; next }
+      seed in known { pairs[build]++; equal[build] += symptoms == known[seed]; same[build] += $4 == history[seed] }
+      END { for (build in pairs)
+        printf "%s: %d pairs, %d with equal symptoms, %d with equal histories\n", build, pairs[build], equal[build], same[build] }' "$DIR/pairs"
+    ;;
   speed)
     trial='application --system=5.5.1 --topology=controller --nameservers=1 --faults=kill,pause,restart --rounds=6'
     real="$(seeds 1 "$trial" | faults_a_minute 1)"
@@ -111,5 +144,5 @@ EOF
       series "$THREADS"
     ;;
   given) series "$THREADS" ;;
-  *) echo "simulation.sh: name one of speed, repeat, power, findings, repairs, forks, reference and given." >&2 && exit 64 ;;
+  *) echo "simulation.sh: name one of speed, pairs, repeat, power, findings, repairs, forks, reference and given." >&2 && exit 64 ;;
 esac
