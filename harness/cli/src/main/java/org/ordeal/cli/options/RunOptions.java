@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.simulation.SimulationRuntime;
 import org.ordeal.findings.KnownDefects;
 import org.ordeal.history.GuaranteeKind;
 import org.ordeal.history.Note;
@@ -19,6 +20,7 @@ import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
@@ -212,6 +214,17 @@ public final class RunOptions {
             .filter(note -> note.kind() == NoteKind.UNLIKE_FILES)
             .toList()
         : like.notes();
+  }
+
+  /** Returns whether {@code --spec} names a run that another build of Ordeal has simulated. */
+  public boolean repeatsAnotherSimulator() {
+    if (file == null || !Files.isDirectory(Path.of(file))) {
+      return false;
+    }
+    RunInfo stored = RunDirectory.existing(Path.of(file)).info();
+    return stored.spec().cluster().simulated()
+        && !SimulationRuntime.digest()
+            .equals(stored.origin().machine().get(RunInfo.Origin.SIMULATOR));
   }
 
   private RunSpec base() {

@@ -93,6 +93,10 @@ public final class RunCommand extends Subcommand {
     // A schedule on standard output is one that --spec reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun).verbose(verbose);
     options.like.messages().forEach(console::log);
+    if (request.cluster().simulated() && options.repeatsAnotherSimulator()) {
+      console.log(
+          "Another build of Ordeal has simulated that run. The faults are the same, but the history will differ.");
+    }
     if (needsFewerControllers(request)) {
       console.log(
           "This machine has few processors: starting one controller. --nameservers 3 starts three.");

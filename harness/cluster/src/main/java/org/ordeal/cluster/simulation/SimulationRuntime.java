@@ -21,6 +21,7 @@ import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.cluster.runtime.NodeSoftware;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
+import org.ordeal.cluster.systems.Digests;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
@@ -35,6 +36,11 @@ import org.ordeal.simulation.patch.JdkPatch;
  * of the runtime {@code process}. Only a harness that is itself simulated can launch a cluster.
  */
 public final class SimulationRuntime implements ClusterRuntime {
+
+  /** Returns the digest of this build of Ordeal. Any change of it can change what a seed does. */
+  public static String digest() {
+    return Digests.ofClassPath(System.getProperty("java.class.path"));
+  }
 
   @Override
   public String name() {

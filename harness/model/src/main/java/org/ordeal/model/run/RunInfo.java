@@ -169,6 +169,14 @@ public record RunInfo(
     /** The key in {@link #machine} for the JDK and the JVM options of the brokers. */
     public static final String BROKER_JVM = "brokerJvm";
 
+    /** The key in {@link #machine} for the digest of the build of Ordeal that simulated the run. */
+    public static final String SIMULATOR = "simulator";
+
+    /** Returns the same origin with the digest of the build of Ordeal that simulates. */
+    public Origin withSimulator(String digest) {
+      return withFact(SIMULATOR, digest);
+    }
+
     /** Returns the same origin with the name of the Toxiproxy server between the nodes. */
     public Origin withToxiproxy(String name) {
       return withFact(TOXIPROXY, name);

@@ -24,6 +24,7 @@ import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.BrokerJvm;
+import org.ordeal.cluster.simulation.SimulationRuntime;
 import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
@@ -177,7 +178,8 @@ public final class Run {
       origin = origin.withToxiproxy(context.runtime().obtainToxiproxy(progress::log));
     }
     if (plan.request().cluster().simulated()) {
-      origin = origin.withBrokerJvm(BrokerJvm.ofSimulation());
+      origin =
+          origin.withBrokerJvm(BrokerJvm.ofSimulation()).withSimulator(SimulationRuntime.digest());
     } else if (JavaBuild.of(context.system()).isPresent()) {
       origin = origin.withBrokerJvm(BrokerJvm.chosen().description());
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,13 @@ class SimulatedRunTest {
                     .hasSameBinaryContentAs(log));
     assertThat(first.command().output()).contains("The cluster is simulated");
     assertThat(first.run().report()).content().containsIgnoringCase("simulated");
+    assertThat(again.command().output()).doesNotContain("the history will differ");
+
+    Path info = other.run().file("run.json");
+    Files.writeString(info, Files.readString(info).replace("\"simulator\"", "\"unknown\""));
+    assertThat(SimulatedTrial.of(directory, "--dry-run --spec=" + other.run().path()).command())
+        .extracting(CommandRun::output, InstanceOfAssertFactories.STRING)
+        .contains("the history will differ");
   }
 
   @Test
