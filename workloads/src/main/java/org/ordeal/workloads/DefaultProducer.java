@@ -35,7 +35,7 @@ final class DefaultProducer implements ClientProgram.Background, AutoCloseable {
   }
 
   private DefaultMQProducer start() throws MQClientException {
-    var started = new DefaultMQProducer("ordeal-defaults", environment.wire().access().signer());
+    var started = new DefaultMQProducer("ordeal-defaults", environment.wire().hook());
     started.setNamesrvAddr(String.join(";", environment.config().nameServers()));
     started.start();
     startedNanos = System.nanoTime();

@@ -58,7 +58,7 @@ final class TrialClient implements ClientProgram {
 
   TrialClient(ClientEnvironment environment) {
     this.environment = environment;
-    this.wire = new BrokerWire(environment.wire().access());
+    this.wire = environment.wire().withNewConnections();
   }
 
   @Override

@@ -1,12 +1,15 @@
 package org.ordeal.workloads;
 
+import static org.ordeal.workloads.client.BrokerWire.number;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.constant.ConsumeInitMode;
 import org.apache.rocketmq.common.message.Message;
@@ -62,13 +65,14 @@ record TrialRequests(BrokerWire wire, String group, String address) {
           with(
               send(bytes, Map.of("TRAN_MSG", "true", "PGROUP", NAME)),
               Map.of("f", MessageSysFlag.TRANSACTION_PREPARED_TYPE));
-      case TRANSACTION_COMMIT -> commit(call(prepare(RequestKind.HALF_MESSAGE, bytes)));
+      case TRANSACTION_COMMIT ->
+          ask(prepare(RequestKind.HALF_MESSAGE, bytes), TrialRequests::commit);
       case SEND_BACK ->
           request(
               RequestCode.CONSUMER_SEND_MSG_BACK,
               Map.of(
                   "offset",
-                  logOffset(call(send(bytes, Map.of()))),
+                  ask(send(bytes, Map.of()), TrialRequests::logOffset),
                   "group",
                   NAME,
                   "delayLevel",
@@ -82,7 +86,9 @@ record TrialRequests(BrokerWire wire, String group, String address) {
           ofGroup(
               RequestCode.UPDATE_CONSUMER_OFFSET,
               "0",
-              Map.of("commitOffset", number(call(send(bytes, Map.of())), "queueOffset") + 1));
+              Map.of(
+                  "commitOffset",
+                  ask(send(bytes, Map.of()), sent -> number(sent, "queueOffset")) + 1));
       case CREATE_TOPIC -> BrokerWire.topicCreation(NAME + "-" + UUID.randomUUID(), 1, null);
       case CREATE_GROUP -> {
         SubscriptionGroupConfig group = new SubscriptionGroupConfig();
@@ -119,7 +125,7 @@ record TrialRequests(BrokerWire wire, String group, String address) {
   }
 
   /** Apache's classic client asks for no answer to a commit, but a broker gives one on request. */
-  private static RemotingCommand commit(RemotingCommand half) throws RemotingException {
+  private static RemotingCommand commit(RemotingCommand half) {
     return request(
         RequestCode.END_TRANSACTION,
         Map.of(
@@ -149,7 +155,10 @@ record TrialRequests(BrokerWire wire, String group, String address) {
             Map.of("maxMsgNums", 1, "initMode", ConsumeInitMode.MIN));
     with(
         pop, Map.of("invisibleTime", HOUR_MILLIS, "pollTime", 1_000, "expType", "TAG", "exp", "*"));
-    RemotingCommand popped = call(with(pop, Map.of("bornTime", System.currentTimeMillis())));
+    return ask(with(pop, Map.of("bornTime", System.currentTimeMillis())), this::acknowledgement);
+  }
+
+  private RemotingCommand acknowledgement(RemotingCommand popped) {
     long offset =
         MessageDecoder.decodes(ByteBuffer.wrap(popped.getBody())).getFirst().getQueueOffset();
     String receipt =
@@ -185,19 +194,18 @@ record TrialRequests(BrokerWire wire, String group, String address) {
     return wire.invoke(address, request, TIMEOUT_MILLIS);
   }
 
+  private <T> T ask(RemotingCommand request, Function<RemotingCommand, T> decoder)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    return wire.ask(address, request, TIMEOUT_MILLIS, decoder);
+  }
+
   /** A message's id ends with its position in the commit log. */
-  private static long logOffset(RemotingCommand stored) throws RemotingException {
+  private static long logOffset(RemotingCommand stored) {
     String id = field(stored, "msgId");
     return HexFormat.fromHexDigitsToLong(id, id.length() - 2 * Long.BYTES, id.length());
   }
 
-  private static long number(RemotingCommand answer, String name) throws RemotingException {
-    return Long.parseLong(field(answer, name));
-  }
-
-  private static String field(RemotingCommand answer, String name) throws RemotingException {
-    return Optional.ofNullable(answer.getExtFields())
-        .map(fields -> fields.get(name))
-        .orElseThrow(() -> new RemotingException("the answer has no field " + name));
+  private static String field(RemotingCommand answer, String name) {
+    return Objects.requireNonNull(answer.getExtFields().get(name));
   }
 }

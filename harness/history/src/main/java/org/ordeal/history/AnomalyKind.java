@@ -85,6 +85,8 @@ public enum AnomalyKind {
       "A message that a replica served in the final read, and not after the closing restart."),
   FORGOTTEN(
       "A setting, an offset or the end of a queue that nobody changed is gone from a replica."),
+  /** Looked for in every workload. */
+  GARBLED_ANSWER("An answer of a broker or a NameServer that a client cannot decode."),
   /** Found by the verdict itself, in every run whose faults amount to a hold. */
   ACKNOWLEDGED_UNDER_HOLD(
       "A request that was invoked and acknowledged while a disk or a replica that its guarantee needs was held."),
@@ -186,6 +188,7 @@ public enum AnomalyKind {
       case NOT_DURABLE -> check.equals("exposure");
       case DAMAGED_STORE -> check.equals("stores");
       case SKIPPED_BY_TAG -> check.equals("tags");
+      case GARBLED_ANSWER -> check.equals("answers");
       case NOT_FOUND, NOT_FOUND_BY_KEY, WRONG_ROUTE, GONE_AFTER_RESTART, FORGOTTEN ->
           check.equals("inspection");
       case NOT_SERVING, DOES_NOT_START, HANGS, STORED_ELSEWHERE, OTHER -> false;

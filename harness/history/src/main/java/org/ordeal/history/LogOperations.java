@@ -103,6 +103,13 @@ public final class LogOperations {
    */
   public static final String READ_BEHIND = "read-behind";
 
+  /**
+   * The record of an answer that a client could not decode, beside the operation that asked for it.
+   * The key is the queue and the value the offset, where they are known. It ends with {@code fail},
+   * whose error names the request and the damage.
+   */
+  public static final String GARBLED_ANSWER = "garbled-answer";
+
   private static final Set<String> INSPECTIONS =
       Set.of(ROUTES, LOOKUP, IDLE_STATE, PULL_AHEAD, READ_BEHIND);
 

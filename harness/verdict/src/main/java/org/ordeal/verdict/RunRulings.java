@@ -28,6 +28,7 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.RoundReads;
 import org.ordeal.checks.holds.HoldCheck;
 import org.ordeal.checks.log.RoundReadCheck;
+import org.ordeal.checks.metadata.AnswerCheck;
 import org.ordeal.checks.metadata.FinalStateCheck;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
@@ -120,6 +121,7 @@ final class RunRulings {
       addCommonChecks(found);
     }
     finalState.result().ifPresent(this::add);
+    addUnlessPassed(AnswerCheck.check(history));
     checkService();
     accounts = new Accounts(history, evidence.faults(), List.copyOf(checks.values()), proofs);
     addGapsOfLoad();

@@ -153,7 +153,9 @@ public final class HistorySummary {
       return;
     }
     replicas.add(operation);
-    if (LogOperations.inspects(f) || FINAL_READS.contains(f)) {
+    if (LogOperations.inspects(f)
+        || FINAL_READS.contains(f)
+        || f.equals(LogOperations.GARBLED_ANSWER)) {
       bins.count(OWN, operation.time() - startNanos);
     } else if (kinds.size() < MAX_KINDS || kinds.contains(f)) {
       kinds.add(f);

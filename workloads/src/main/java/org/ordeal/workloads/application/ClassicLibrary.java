@@ -80,7 +80,7 @@ public final class ClassicLibrary implements ClientLibrary {
   private final ClientEnvironment environment;
   private final Request.Load load;
   private final TransactionMQProducer transactions;
-  private final @Nullable RPCHook signer;
+  private final RPCHook hook;
   private final Thread watcher = Thread.ofVirtual().unstarted(ClassicLibrary::failLostRequests);
 
   /** Opens the library; {@code checker} answers when a broker asks about a half message. */
@@ -91,8 +91,8 @@ public final class ClassicLibrary implements ClientLibrary {
       throws MQClientException {
     this.environment = environment;
     this.load = load;
-    this.signer = environment.wire().access().signer();
-    this.transactions = new TransactionMQProducer(TRANSACTION_GROUP, signer);
+    this.hook = environment.wire().hook();
+    this.transactions = new TransactionMQProducer(TRANSACTION_GROUP, hook);
     configure(transactions, "transactions");
     transactions.setSendMsgTimeout(Math.toIntExact(load.sendTimeoutMillis()));
     transactions.setTransactionListener(
@@ -235,7 +235,7 @@ public final class ClassicLibrary implements ClientLibrary {
           process.ok(null, topic);
         };
     if (subscription.kind() == ConsumerKind.LITE_PULL) {
-      DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(subscription.group(), signer);
+      DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(subscription.group(), hook);
       configure(consumer, client);
       consumer.setConsumeFromWhere(from);
       // A thread waits for each queue.
@@ -264,7 +264,7 @@ public final class ClassicLibrary implements ClientLibrary {
         consumer.shutdown();
       };
     }
-    DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(subscription.group(), signer);
+    DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(subscription.group(), hook);
     configure(consumer, client);
     consumer.setConsumeFromWhere(from);
     consumer.setClientRebalance(subscription.kind() != ConsumerKind.PUSH_POP);

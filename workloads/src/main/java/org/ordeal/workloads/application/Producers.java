@@ -143,9 +143,9 @@ public final class Producers {
     MasterCall call =
         master -> {
           try {
-            var answer = environment.wire().invoke(master, request, REQUEST_MILLIS).getExtFields();
-            String offset = answer == null ? "0" : answer.getOrDefault("queueOffset", "0");
-            Object placed = List.of(Long.valueOf(offset), value);
+            long offset =
+                environment.wire().ask(master, request, REQUEST_MILLIS, Producers::offset);
+            Object placed = List.of(offset, value);
             RecordedProcess owed = environment.recorder().newProcess();
             owed.invoke(LogOperations.SEND, queue.key(), null, value);
             owed.ok(null, MessageType.of(queue.topic()).isHeld() ? value : placed);
@@ -156,6 +156,11 @@ public final class Producers {
         };
     MasterRoute.of(environment, queue.group(), false, REQUEST_MILLIS)
         .record(process, DeliveryOperations.INVALID_SEND, queue.key(), value, NO_EFFECT, call);
+  }
+
+  private static long offset(RemotingCommand answer) {
+    var fields = answer.getExtFields();
+    return Long.parseLong(fields == null ? "0" : fields.getOrDefault("queueOffset", "0"));
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.ordeal.workloads.client;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_SUBSCRIPTIONGROUP;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_TOPIC_IN_BROKER;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG;
@@ -25,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
@@ -51,27 +55,27 @@ import org.apache.rocketmq.remoting.protocol.header.CreateTopicRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.DeleteSubscriptionGroupRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.DeleteTopicRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.GetMaxOffsetRequestHeader;
-import org.apache.rocketmq.remoting.protocol.header.GetMaxOffsetResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.GetMinOffsetRequestHeader;
-import org.apache.rocketmq.remoting.protocol.header.GetMinOffsetResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.GetTopicStatsInfoRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.PullMessageRequestHeader;
-import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetRequestHeader;
-import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.UpdateConsumerOffsetRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.namesrv.GetRouteInfoRequestHeader;
+import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.control.Layout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Single requests to one given node, by its address, through the Apache client's own remoting: what
  * its consumers cannot do, because they choose the node themselves. Thread-safe.
  *
  * <p>Errors: {@link MQBrokerException} where the node answered with an error code, {@link
- * RemotingException} where it did not answer; times are in milliseconds.
+ * RemotingException} where it did not answer, or its answer was garbled; see {@link AnswerGuard}.
+ * Times are in milliseconds.
  */
 public final class BrokerWire implements AutoCloseable {
 
@@ -87,23 +91,42 @@ public final class BrokerWire implements AutoCloseable {
    */
   private static final String LINEARIZABLE = "linearizable";
 
+  private static final Logger log = LoggerFactory.getLogger(BrokerWire.class);
+
   private final NettyRemotingClient remoting;
   private final ClusterAccess access;
+  private final AnswerGuard guard;
 
-  /** Starts the remoting client. */
+  /** Starts a remoting client that only logs garbled answers. */
   public BrokerWire(ClusterAccess access) {
+    this(access, answer -> log.warn("An answer could not be decoded: {}", answer));
+  }
+
+  /** Starts a remoting client that reports garbled answers, from any thread. */
+  BrokerWire(ClusterAccess access, Consumer<GarbledAnswer> garbled) {
+    this(access, new AnswerGuard(access.signer(), garbled));
+  }
+
+  private BrokerWire(ClusterAccess access, AnswerGuard guard) {
     this.access = access;
+    this.guard = guard;
     NettyClientConfig config = new NettyClientConfig();
     config.setUseTLS(access.tls());
     config.setConnectTimeoutMillis(2_000);
     // A peer that swallowed a request must not swallow the next one on the same connection.
     config.setClientCloseSocketIfTimeout(true);
-    this.remoting = new NettyRemotingClient(config);
-    RPCHook signer = access.signer();
-    if (signer != null) {
-      this.remoting.registerRPCHook(signer);
-    }
+    this.remoting = new GuardedRemoting(config, guard);
     this.remoting.start();
+  }
+
+  /** Starts another remoting client, which reports garbled answers as this one does. */
+  public BrokerWire withNewConnections() {
+    return new BrokerWire(access, guard);
+  }
+
+  /** Returns the hook that each of Apache's producers and consumers of this cluster needs. */
+  public RPCHook hook() {
+    return guard;
   }
 
   /** Returns the access that every other client of the same cluster needs too. */
@@ -153,7 +176,21 @@ public final class BrokerWire implements AutoCloseable {
   /** All clusters and brokers that a NameServer knows. */
   public ClusterInfo cluster(String nameServer, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return query(nameServer, GET_BROKER_CLUSTER_INFO, null, ClusterInfo.class, timeoutMillis);
+    return ask(
+        nameServer, request(GET_BROKER_CLUSTER_INFO, null), timeoutMillis, this::decodeCluster);
+  }
+
+  private ClusterInfo decodeCluster(RemotingCommand answer) {
+    ClusterInfo cluster = json(answer, ClusterInfo.class);
+    cluster.setBrokerAddrTable(requireNonNullElse(cluster.getBrokerAddrTable(), Map.of()));
+    cluster
+        .getBrokerAddrTable()
+        .forEach((group, brokers) -> addresses(brokers).forEach(node -> guard.know(node, group)));
+    return cluster;
+  }
+
+  private static List<String> addresses(BrokerData brokers) {
+    return List.copyOf(brokers.getBrokerAddrs().values());
   }
 
   /** A NameServer's route of a topic. */
@@ -161,7 +198,15 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     GetRouteInfoRequestHeader header = new GetRouteInfoRequestHeader();
     header.setTopic(topic);
-    return query(nameServer, GET_ROUTEINFO_BY_TOPIC, header, TopicRouteData.class, timeoutMillis);
+    return ask(
+        nameServer, request(GET_ROUTEINFO_BY_TOPIC, header), timeoutMillis, this::decodeRoute);
+  }
+
+  private TopicRouteData decodeRoute(RemotingCommand answer) {
+    TopicRouteData route = json(answer, TopicRouteData.class);
+    route.getQueueDatas().forEach(queues -> requireNonNull(queues.getBrokerName()));
+    route.getBrokerDatas().forEach(brokers -> addresses(brokers).forEach(guard::know));
+    return route;
   }
 
   /** Creates a topic without attributes, or changes it, on one broker. */
@@ -238,21 +283,27 @@ public final class BrokerWire implements AutoCloseable {
   /** Returns all topics that a broker knows, by name. */
   public Map<String, TopicConfig> topics(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return query(
-            address, GET_ALL_TOPIC_CONFIG, null, TopicConfigSerializeWrapper.class, timeoutMillis)
-        .getTopicConfigTable();
+    return ask(
+        address,
+        request(GET_ALL_TOPIC_CONFIG, null),
+        timeoutMillis,
+        answer -> {
+          var topics = json(answer, TopicConfigSerializeWrapper.class).getTopicConfigTable();
+          topics.values().forEach(topic -> requireNonNull(topic.getTopicName()));
+          return topics;
+        });
   }
 
   /** Returns all consumer groups that a broker knows, by name. */
   public Map<String, SubscriptionGroupConfig> groups(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return query(
-            address,
-            GET_ALL_SUBSCRIPTIONGROUP_CONFIG,
-            null,
-            SubscriptionGroupWrapper.class,
-            timeoutMillis)
-        .getSubscriptionGroupTable();
+    return ask(
+        address,
+        request(GET_ALL_SUBSCRIPTIONGROUP_CONFIG, null),
+        timeoutMillis,
+        answer ->
+            requireNonNull(
+                json(answer, SubscriptionGroupWrapper.class).getSubscriptionGroupTable()));
   }
 
   /** First and last offsets of each queue of a topic on one node. */
@@ -260,8 +311,11 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     GetTopicStatsInfoRequestHeader header = new GetTopicStatsInfoRequestHeader();
     header.setTopic(topic);
-    return query(address, GET_TOPIC_STATS_INFO, header, TopicStatsTable.class, timeoutMillis)
-        .getOffsetTable();
+    return ask(
+        address,
+        request(GET_TOPIC_STATS_INFO, header),
+        timeoutMillis,
+        answer -> requireNonNull(json(answer, TopicStatsTable.class).getOffsetTable()));
   }
 
   /** One past the last offset of a queue on one node. */
@@ -278,10 +332,11 @@ public final class BrokerWire implements AutoCloseable {
     header.setQueueId(queue.id());
     RemotingCommand request = RemotingCommand.createRequestCommand(GET_MAX_OFFSET, header);
     request.addExtField(LINEARIZABLE, "?");
-    RemotingCommand response = invoke(address, request, timeoutMillis);
-    return new QueueEnd(
-        header(address, response, GetMaxOffsetResponseHeader.class).getOffset(),
-        linearizable(response));
+    return ask(
+        address,
+        request,
+        timeoutMillis,
+        answer -> new QueueEnd(number(answer, "offset"), linearizable(answer)));
   }
 
   private static @Nullable Boolean linearizable(RemotingCommand response) {
@@ -296,8 +351,11 @@ public final class BrokerWire implements AutoCloseable {
     GetMinOffsetRequestHeader header = new GetMinOffsetRequestHeader();
     header.setTopic(queue.topic());
     header.setQueueId(queue.id());
-    RemotingCommand response = invoke(address, GET_MIN_OFFSET, header, timeoutMillis);
-    return header(address, response, GetMinOffsetResponseHeader.class).getOffset();
+    return ask(
+        address,
+        request(GET_MIN_OFFSET, header),
+        timeoutMillis,
+        answer -> number(answer, "offset"));
   }
 
   /** Pulls from one node, at once: without waiting for a message to come. */
@@ -325,7 +383,8 @@ public final class BrokerWire implements AutoCloseable {
     header.setExpressionType("TAG");
     RemotingCommand request = RemotingCommand.createRequestCommand(PULL_MESSAGE, header);
     request.addExtField(LINEARIZABLE, "?");
-    RemotingCommand response = remoting.invokeSync(address, request, timeoutMillis);
+    guard.know(address, queue.group());
+    RemotingCommand response = exchange(address, request, timeoutMillis);
     switch (response.getCode()) {
       case ResponseCode.SUCCESS,
           ResponseCode.PULL_NOT_FOUND,
@@ -333,32 +392,38 @@ public final class BrokerWire implements AutoCloseable {
           ResponseCode.PULL_OFFSET_MOVED -> {}
       default -> throw refused(address, response);
     }
-    PullMessageResponseHeader answer = header(address, response, PullMessageResponseHeader.class);
-    if (response.getCode() == ResponseCode.PULL_RETRY_IMMEDIATELY
-        && answer.getNextBeginOffset() == offset
-        && offset < answer.getMaxOffset()) {
+    Pulled pulled = decode(address, request, response, BrokerWire::decodePull);
+    if (pulled.code == ResponseCode.PULL_RETRY_IMMEDIATELY
+        && pulled.next == offset
+        && offset < pulled.max) {
       // Flow control: the node neither denies that there are messages, nor skips any.
       throw new MQBrokerException(response.getCode(), "The broker asks to try again.", address);
     }
-    byte[] body = response.getBody();
-    List<MessageExt> found =
-        response.getCode() == ResponseCode.SUCCESS && body != null
-            ? MessageDecoder.decodes(ByteBuffer.wrap(body))
-            : List.of();
+    return pulled;
+  }
+
+  /** The guard has left only whole messages in the body. */
+  private static Pulled decodePull(RemotingCommand answer) {
+    byte[] body = answer.getBody();
     return new Pulled(
-        response.getCode(),
-        answer.getNextBeginOffset(),
-        answer.getMinOffset(),
-        answer.getMaxOffset(),
-        found,
-        linearizable(response));
+        answer.getCode(),
+        number(answer, "nextBeginOffset"),
+        number(answer, "minOffset"),
+        number(answer, "maxOffset"),
+        answer.getCode() == ResponseCode.SUCCESS && body != null
+            ? MessageDecoder.decodes(ByteBuffer.wrap(body))
+            : List.of(),
+        linearizable(answer));
   }
 
   /** Figures of a broker that change while it runs, such as {@code bootTimestamp}. */
   public Map<String, String> runtimeInfo(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return Map.copyOf(
-        query(address, GET_BROKER_RUNTIME_INFO, null, KVTable.class, timeoutMillis).getTable());
+    return ask(
+        address,
+        request(GET_BROKER_RUNTIME_INFO, null),
+        timeoutMillis,
+        answer -> Map.copyOf(json(answer, KVTable.class).getTable()));
   }
 
   /** A controller's configuration. */
@@ -375,9 +440,13 @@ public final class BrokerWire implements AutoCloseable {
 
   private Properties config(String address, int code, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    RemotingCommand response = invoke(address, code, null, timeoutMillis);
     Properties properties =
-        MixAll.string2Properties(new String(response.getBody(), StandardCharsets.UTF_8));
+        MixAll.string2Properties(
+            ask(
+                address,
+                request(code, null),
+                timeoutMillis,
+                answer -> new String(answer.getBody(), StandardCharsets.UTF_8)));
     return properties == null ? new Properties() : properties;
   }
 
@@ -394,11 +463,11 @@ public final class BrokerWire implements AutoCloseable {
     header.setQueueId(queue.id());
     header.setSetZeroIfNotFound(false);
     RemotingCommand request = RemotingCommand.createRequestCommand(QUERY_CONSUMER_OFFSET, header);
-    RemotingCommand response = remoting.invokeSync(address, request, timeoutMillis);
+    RemotingCommand response = exchange(address, request, timeoutMillis);
     return switch (response.getCode()) {
       case ResponseCode.QUERY_NOT_FOUND -> -1;
       case ResponseCode.SUCCESS ->
-          header(address, response, QueryConsumerOffsetResponseHeader.class).getOffset();
+          decode(address, request, response, answer -> number(answer, "offset"));
       default -> throw refused(address, response);
     };
   }
@@ -415,23 +484,68 @@ public final class BrokerWire implements AutoCloseable {
     invoke(address, UPDATE_CONSUMER_OFFSET, header, timeoutMillis);
   }
 
-  /** Sends a request, and decodes the JSON body of its answer. */
-  private <T> T query(
-      String address, int code, @Nullable CommandCustomHeader header, Class<T> type, long millis)
+  /**
+   * Sends a request, and decodes its answer; any answer but a success is thrown.
+   *
+   * @param decoder throws any unchecked exception for an answer that is garbled
+   */
+  public <T> T ask(
+      String address,
+      RemotingCommand request,
+      long timeoutMillis,
+      Function<RemotingCommand, T> decoder)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return RemotingSerializable.decode(invoke(address, code, header, millis).getBody(), type);
+    return decode(address, request, invoke(address, request, timeoutMillis), decoder);
   }
 
-  private RemotingCommand invoke(
+  private <T> T decode(
+      String address,
+      RemotingCommand request,
+      RemotingCommand answer,
+      Function<RemotingCommand, T> decoder)
+      throws RemotingCommandException {
+    try {
+      return decoder.apply(answer);
+    } catch (RuntimeException garbled) {
+      String problem =
+          garbled instanceof NullPointerException
+              ? "a part of it is missing"
+              : "it cannot be decoded (%s)".formatted(Outcomes.text(garbled));
+      guard.report(address, request, null, problem);
+      throw new RemotingCommandException(
+          "The answer of %s is garbled: %s.".formatted(address, problem), garbled);
+    }
+  }
+
+  /** Returns a field of an answer, for the decoder of {@link #ask}. */
+  public static long number(RemotingCommand answer, String field) {
+    return Long.parseLong(requireNonNull(answer.getExtFields().get(field)));
+  }
+
+  private static <T> T json(RemotingCommand answer, Class<T> type) {
+    return requireNonNull(RemotingSerializable.decode(answer.getBody(), type));
+  }
+
+  private static RemotingCommand request(int code, @Nullable CommandCustomHeader header) {
+    return RemotingCommand.createRequestCommand(code, header);
+  }
+
+  private void invoke(
       String address, int code, @Nullable CommandCustomHeader header, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return invoke(address, RemotingCommand.createRequestCommand(code, header), timeoutMillis);
+    invoke(address, request(code, header), timeoutMillis);
   }
 
   /** Sends a request; any answer but a success is thrown. */
   public RemotingCommand invoke(String address, RemotingCommand request, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return successful(address, remoting.invokeSync(address, request, timeoutMillis));
+    return successful(address, exchange(address, request, timeoutMillis));
+  }
+
+  private RemotingCommand exchange(String address, RemotingCommand request, long timeoutMillis)
+      throws RemotingException, InterruptedException {
+    guard.know(address);
+    return remoting.invokeSync(address, request, timeoutMillis);
   }
 
   /** Does the same by the client's asynchronous path, and waits for the callback. */
@@ -459,16 +573,6 @@ public final class BrokerWire implements AutoCloseable {
 
   private static MQBrokerException refused(String address, RemotingCommand response) {
     return new MQBrokerException(response.getCode(), response.getRemark(), address);
-  }
-
-  private static <T extends CommandCustomHeader> T header(
-      String address, RemotingCommand response, Class<T> type) throws RemotingCommandException {
-    T header = type.cast(response.decodeCommandCustomHeader(type));
-    if (header == null) {
-      throw new RemotingCommandException(
-          "%s answered without the fields of a %s.".formatted(address, type.getSimpleName()));
-    }
-    return header;
   }
 
   @Override

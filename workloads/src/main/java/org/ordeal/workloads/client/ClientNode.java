@@ -72,9 +72,9 @@ public final class ClientNode implements AutoCloseable {
     this.config = config;
     this.programs = programs;
     this.recorder = recorder;
-    this.wire = new BrokerWire(access);
+    this.wire = new BrokerWire(access, new GarbledAnswerLog(recorder));
     this.leaders = new Leaders(wire, config.nameServers());
-    this.sender = new Sender(config.name(), config.nameServers(), access);
+    this.sender = new Sender(config.name(), config.nameServers(), access, wire.hook());
     this.topics = new TopicSetup(wire, config.nameServers(), leaders, sender, access);
   }
 
@@ -167,7 +167,7 @@ public final class ClientNode implements AutoCloseable {
   }
 
   private Reply inspect(Request.Inspect request) throws InterruptedException {
-    try (BrokerWire fresh = new BrokerWire(wire.access())) {
+    try (BrokerWire fresh = wire.withNewConnections()) {
       Inspector inspector =
           new Inspector(fresh, recorder.newProcess(), request.cluster(), System.nanoTime());
       if (request.parts().contains(Request.Inspect.Part.MESSAGES)) {

@@ -119,7 +119,11 @@ record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
       throws RemotingException, MQBrokerException, InterruptedException {
     RemotingCommand all =
         RemotingCommand.createRequestCommand(RequestCode.GET_ALL_CONSUMER_OFFSET, null);
-    byte[] body = wire.invoke(node.address(), all, REQUEST_MILLIS).getBody();
+    return wire.ask(node.address(), all, REQUEST_MILLIS, answer -> offsets(answer, topics));
+  }
+
+  private static Map<String, Long> offsets(RemotingCommand answer, Predicate<String> topics) {
+    byte[] body = answer.getBody();
     String tables = body == null ? "" : new String(body, StandardCharsets.UTF_8);
     // Some releases also list the offsets of pulls and resets, which they neither copy nor store.
     String committed = tables.replaceFirst("(?s).*?\"offsetTable\"", "").split("Table\"", 2)[0];

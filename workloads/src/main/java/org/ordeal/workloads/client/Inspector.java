@@ -359,8 +359,12 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
         case TIME -> {
           Map<String, Object> time =
               Map.of("queueId", queue.id(), "timestamp", message.getStoreTimestamp());
-          RemotingCommand answer = call(node, queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, time);
-          long offset = Long.parseLong(answer.getExtFields().get("offset"));
+          long offset =
+              wire.ask(
+                  node.address(),
+                  request(queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, time),
+                  REQUEST_MILLIS,
+                  answer -> BrokerWire.number(answer, "offset"));
           yield List.of(storeTime(node, queue, offset - 1), storeTime(node, queue, offset));
         }
       };
@@ -395,10 +399,14 @@ record Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster, lo
   private RemotingCommand call(
       ServingNode node, Layout.Queue queue, int code, Map<String, Object> fields)
       throws RemotingException, MQBrokerException, InterruptedException {
+    return wire.invoke(node.address(), request(queue, code, fields), REQUEST_MILLIS);
+  }
+
+  private static RemotingCommand request(Layout.Queue queue, int code, Map<String, Object> fields) {
     RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
     request.addExtField("topic", queue.topic());
     fields.forEach((name, value) -> request.addExtField(name, value.toString()));
-    return wire.invoke(node.address(), request, REQUEST_MILLIS);
+    return request;
   }
 
   private static List<String> values(RemotingCommand answer) {

@@ -10,6 +10,7 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.RPCHook;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.workloads.control.Layout;
@@ -27,16 +28,18 @@ public final class Sender implements AutoCloseable {
 
   private final List<String> nameServers;
   private final ClusterAccess access;
+  private final RPCHook hook;
   private final AtomicLong sends = new AtomicLong();
   private volatile @Nullable PatientProducer patient;
   private final DefaultMQProducer producer;
   private final AddressHook addressed = new AddressHook();
 
-  /** Starts a producer. */
-  Sender(String clientName, List<String> nameServers, ClusterAccess access)
+  /** Starts a producer with the hook of a {@link BrokerWire}. */
+  Sender(String clientName, List<String> nameServers, ClusterAccess access, RPCHook hook)
       throws MQClientException {
     this.nameServers = nameServers;
     this.access = access;
+    this.hook = hook;
     producer = start(clientName + "@" + ProcessHandle.current().pid());
   }
 
@@ -52,7 +55,7 @@ public final class Sender implements AutoCloseable {
 
   @SuppressWarnings("deprecation") // the public interface has no hooks
   private DefaultMQProducer start(String instance) throws MQClientException {
-    DefaultMQProducer producer = new DefaultMQProducer("ordeal-producer", access.signer());
+    DefaultMQProducer producer = new DefaultMQProducer("ordeal-producer", hook);
     producer.setInstanceName(instance);
     producer.setNamesrvAddr(String.join(";", nameServers));
     ClientEnvironment.apply(HarnessSetting.PRODUCERS, producer);

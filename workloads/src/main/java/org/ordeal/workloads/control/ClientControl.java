@@ -102,11 +102,13 @@ public final class ClientControl implements AutoCloseable {
       reply = answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new IOException(
-          "Client node %s did not answer %s within %s.".formatted(client, request, timeout), e);
+          "Client node %s did not answer the request %s within %d s."
+              .formatted(client, request.getClass().getSimpleName(), timeout.toSeconds()),
+          e);
     } catch (ExecutionException e) {
       throw new IOException(
-          "Client node %s could not be asked %s: %s"
-              .formatted(client, request, String.valueOf(e.getCause())),
+          "The connection to client node %s was lost during the request %s."
+              .formatted(client, request.getClass().getSimpleName()),
           e.getCause());
     }
     if (type.isInstance(reply)) {

@@ -94,9 +94,14 @@ public record LockRivals(ClientEnvironment environment, Layout.Queue queue, long
     process.invoke(f, queue.key(), node, List.of(group(), owner));
     try {
       boolean locks = f.equals(DeliveryOperations.LOCK);
-      RemotingCommand response =
-          environment.wire().invoke(master, request(locks, owner), timeoutMillis);
-      LockAnswer answer = locks ? read(response) : LockAnswer.REFUSED;
+      LockAnswer answer =
+          environment
+              .wire()
+              .ask(
+                  master,
+                  request(locks, owner),
+                  timeoutMillis,
+                  locks ? this::read : _ -> LockAnswer.REFUSED);
       if (answer == LockAnswer.NONE) {
         process.info(node, null, "the answer has no list of locked queues");
       } else {

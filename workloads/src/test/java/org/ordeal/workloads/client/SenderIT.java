@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import javax.net.ssl.SSLEngine;
 import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -71,7 +72,7 @@ class SenderIT {
 
   @Test
   void shouldNameTheNodeThatTheProducerAddressedAndNoneWithoutARoute() throws Exception {
-    try (Sender sender = new Sender("c0", List.of(address()), ClusterAccess.OWN)) {
+    try (Sender sender = sender(ClusterAccess.OWN)) {
       Layout.Queue queue = new Layout.Queue("t0", "g0", 0);
       Message body = new WholeMessage("a", 128).to("t0");
       assertThat(sender.send(queue, body, PATIENCE_MILLIS).node()).isEqualTo("127.0.0.1");
@@ -84,7 +85,7 @@ class SenderIT {
 
   @Test
   void shouldGiveEveryFourthSendTheLongerTimeout() throws Exception {
-    try (Sender sender = new Sender("c0", List.of(address()), ClusterAccess.OWN)) {
+    try (Sender sender = sender(ClusterAccess.OWN)) {
       sender.addLongTimeout(PATIENCE_MILLIS);
       for (int i = 0; i < 8; i++) {
         // The client gives up before it sends, unless it has the longer timeout.
@@ -140,11 +141,15 @@ class SenderIT {
   }
 
   private RemotingCommand send(ClusterAccess access, int bytes) throws Exception {
-    try (Sender sender = new Sender("c0", List.of(address()), access)) {
+    try (Sender sender = sender(access)) {
       sender.send(
           new Layout.Queue("t0", "g0", 0), new WholeMessage("a", bytes).to("t0"), PATIENCE_MILLIS);
     }
     return requests.take();
+  }
+
+  private Sender sender(ClusterAccess access) throws MQClientException {
+    return new Sender("c0", List.of(address()), access, new AnswerGuard(access.signer(), _ -> {}));
   }
 
   private String address() {

@@ -1,6 +1,7 @@
 package org.ordeal.cluster.wire;
 
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.BufferUnderflowException;
@@ -91,7 +92,7 @@ public final class WireFormat {
   /**
    * Reads the next frame, without its first length.
    *
-   * @throws java.io.EOFException if the stream ends first
+   * @throws EOFException if the stream ends first
    * @throws IOException if its lengths are impossible
    */
   private static byte[] next(InputStream stream) throws IOException {
@@ -100,8 +101,10 @@ public final class WireFormat {
     if (length < 4 || length > MAX_BYTES) {
       throw new IOException("a frame of " + length + " bytes");
     }
-    byte[] frame = new byte[length];
-    in.readFully(frame);
+    byte[] frame = in.readNBytes(length); // A false length allocates no more than what comes.
+    if (frame.length < length) {
+      throw new EOFException("a frame ends after %d of %d bytes".formatted(frame.length, length));
+    }
     return frame;
   }
 
@@ -116,7 +119,7 @@ public final class WireFormat {
   /**
    * Reads the next command.
    *
-   * @throws java.io.EOFException if the stream ends first
+   * @throws EOFException if the stream ends first
    * @throws IOException if it is no command
    */
   public static WireCommand read(InputStream in) throws IOException {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.common.UtilAll;
-import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.explore.check.Ledger.LoadRequest;
+import org.ordeal.workloads.client.DecodableMessages;
 
 /** Compares the bytes that a broker serves with the messages that were sent. Thread-safe. */
 final class Deliveries {
@@ -81,10 +81,11 @@ final class Deliveries {
   }
 
   private Served decode(ByteBuffer bytes) {
-    MessageExt message = MessageDecoder.decode(bytes);
-    if (message == null) {
+    List<MessageExt> whole = DecodableMessages.decode(bytes);
+    if (whole.isEmpty()) {
       return new Served("", -1, -1, List.of("encoding"));
     }
+    MessageExt message = whole.getFirst();
     Map<String, String> properties = Objects.requireNonNullElse(message.getProperties(), Map.of());
     LoadRequest request = sent.get(properties.getOrDefault("KEYS", "").split(" ", 2)[0]);
     List<String> wrong = new ArrayList<>();

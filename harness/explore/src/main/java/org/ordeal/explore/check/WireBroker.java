@@ -24,6 +24,7 @@ import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.cluster.wire.WireRequests;
 import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.explore.check.MessageAccess.FullAccess;
+import org.ordeal.workloads.client.DecodableMessages;
 
 /** One connection to a broker, in RocketMQ's remoting protocol. For use by one thread. */
 public final class WireBroker implements FullAccess, AutoCloseable {
@@ -119,7 +120,7 @@ public final class WireBroker implements FullAccess, AutoCloseable {
     fields.putAll(Map.of("maxMsgNums", 32, "invisibleTime", 2000, "initMode", 0, "pollTime", 0));
     fields.put("bornTime", System.currentTimeMillis());
     byte[] body = succeeded(ask(RequestCode.POP_MESSAGE, fields, NOTHING)).body();
-    return MessageDecoder.decodes(ByteBuffer.wrap(body)).stream()
+    return DecodableMessages.decode(ByteBuffer.wrap(body)).stream()
         .map(message -> message.getProperty("UNIQ_KEY"))
         .toList();
   }

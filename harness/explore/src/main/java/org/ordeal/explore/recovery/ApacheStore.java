@@ -26,6 +26,7 @@ import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.explore.check.MessageAccess;
 import org.ordeal.explore.check.MessageAccess.Refusal;
 import org.ordeal.explore.recovery.HelperMain.OpenStore;
+import org.ordeal.workloads.client.DecodableMessages;
 
 /**
  * The message store of Apache RocketMQ 4.9 to 5.5 without its broker: commit log or DLedger's log,
@@ -209,7 +210,7 @@ final class ApacheStore implements OpenStore, MessageAccess.StoreAccess {
     Object offset = call(logged, "getQueueOffset");
     Object queued =
         ask("getMessage", "explorers", topic, call(logged, "getQueueId"), offset, 1, null);
-    return MessageDecoder.decodes(ByteBuffer.wrap(messages(queued))).stream()
+    return DecodableMessages.decode(ByteBuffer.wrap(messages(queued))).stream()
         .anyMatch(message -> name.equals(message.getProperty("UNIQ_KEY")));
   }
 

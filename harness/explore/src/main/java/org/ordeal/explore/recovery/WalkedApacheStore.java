@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.rocketmq.common.UtilAll;
-import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.explore.check.MessageAccess.Batch;
 import org.ordeal.explore.walk.WalkedStore;
 import org.ordeal.model.store.FileTree;
+import org.ordeal.workloads.client.DecodableMessages;
 
 /** The store of Apache RocketMQ 5 under a walk. For use by one thread. */
 final class WalkedApacheStore implements WalkedStore {
@@ -138,7 +138,7 @@ final class WalkedApacheStore implements WalkedStore {
   }
 
   private static List<MessageExt> decode(byte[] messages) {
-    return MessageDecoder.decodes(ByteBuffer.wrap(messages));
+    return DecodableMessages.decode(ByteBuffer.wrap(messages));
   }
 
   private static String text(MessageExt message) {

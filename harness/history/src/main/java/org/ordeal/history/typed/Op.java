@@ -201,6 +201,9 @@ public sealed interface Op extends Recorded {
   /** An event that no client wrote. It is a single line, and so has one position. */
   record NemesisOp(OpSpan span, ClusterEvent event) implements Op {}
 
+  /** The record of an answer that could not be decoded from an offset on, which may be -1. */
+  record GarbledAnswerOp(OpSpan span, long offset) implements Op {}
+
   /** Any other operation: of a register, a plug-in or another tool. Its lines have its values. */
   record GenericOp(OpSpan span, String name) implements Op {}
 }

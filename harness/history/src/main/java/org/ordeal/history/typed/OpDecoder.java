@@ -26,6 +26,7 @@ import org.ordeal.history.typed.Op.ConsumeOp;
 import org.ordeal.history.typed.Op.DeadLetterOp;
 import org.ordeal.history.typed.Op.DecisionOp;
 import org.ordeal.history.typed.Op.FileSearchOp;
+import org.ordeal.history.typed.Op.GarbledAnswerOp;
 import org.ordeal.history.typed.Op.GenericOp;
 import org.ordeal.history.typed.Op.HideOp;
 import org.ordeal.history.typed.Op.IdleStateOp;
@@ -138,6 +139,8 @@ final class OpDecoder {
       case LogOperations.READ_BEHIND ->
           new ReadBehindOp(
               span, ok ? result.part(0, 3).text() : "", result.offset(1, 3), result.offset(2, 3));
+      case LogOperations.GARBLED_ANSWER ->
+          new GarbledAnswerOp(span, asked.value == null ? -1 : asked.number());
       default -> new GenericOp(span, f);
     };
   }

@@ -68,6 +68,7 @@ class PlantedAnomaliesTest {
           AnomalyKind.STORED_ELSEWHERE,
           AnomalyKind.NOT_SERVING,
           AnomalyKind.SKIPPED_BY_TAG,
+          AnomalyKind.GARBLED_ANSWER,
           AnomalyKind.NOT_FOUND,
           AnomalyKind.NOT_FOUND_BY_KEY,
           AnomalyKind.WRONG_ROUTE,

@@ -46,7 +46,9 @@ public abstract class ObjectModel {
    * history.
    */
   public boolean ignores(String f) {
-    return FINAL_READS.contains(f) || LogOperations.inspects(f);
+    return FINAL_READS.contains(f)
+        || LogOperations.inspects(f)
+        || f.equals(LogOperations.GARBLED_ANSWER);
   }
 
   /**
