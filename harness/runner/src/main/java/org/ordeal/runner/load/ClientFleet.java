@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -34,6 +33,7 @@ import org.ordeal.workloads.control.ServingNode;
 public final class ClientFleet implements Fleet {
 
   private static final Duration DIAL = Duration.ofSeconds(2);
+  private static final Duration EXIT = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
   /** A load starts its producers first, and a gRPC client loads thousands of classes. */
@@ -124,7 +124,7 @@ public final class ClientFleet implements Fleet {
   public void setUp(String workload, Layout layout, Duration timeout)
       throws IOException, InterruptedException {
     Request create = new Request.CreateTopics(workload, layout, timeout.toMillis());
-    any().ask(create, Reply.Done.class, timeout.plus(ANSWER));
+    askAny(create, Reply.Done.class, timeout.plus(ANSWER));
   }
 
   @Override
@@ -220,14 +220,14 @@ public final class ClientFleet implements Fleet {
       throws IOException, InterruptedException {
     awaitReady(timeout); // a client that a fault has restarted belongs to the recovery
     Request probe = new Request.Probe(groups, timeout.toMillis());
-    return any().ask(probe, Reply.Probed.class, timeout.plus(ANSWER));
+    return askAny(probe, Reply.Probed.class, timeout.plus(ANSWER));
   }
 
   @Override
   public void awaitHeld(
       Layout layout, Iterable<Operation> events, Set<String> dropped, Duration timeout)
       throws IOException, InterruptedException {
-    any().ask(new Request.Follow(layout), Reply.Done.class, ANSWER);
+    askAny(new Request.Follow(layout), Reply.Done.class, ANSWER);
     HeldMessages.await(directories(), events, dropped, timeout);
   }
 
@@ -237,7 +237,7 @@ public final class ClientFleet implements Fleet {
       throws IOException, InterruptedException {
 
     FinalRead read = new FinalRead(workload, layout, nodes, timeout.toMillis());
-    return any().ask(read, ReadResult.class, longest(read).plus(FinalRead.SETTLING));
+    return askAny(read, ReadResult.class, longest(read).plus(FinalRead.SETTLING));
   }
 
   /** Returns the time of a read whose waits all last as long as they may, node after node. */
@@ -280,14 +280,12 @@ public final class ClientFleet implements Fleet {
 
   @Override
   public void askFirst(Request request, Duration timeout) throws IOException, InterruptedException {
-    Optional.ofNullable(clients.getFirst().control)
-        .orElseThrow(() -> new IOException("The first client node cannot be reached."))
-        .ask(request, Reply.Done.class, timeout);
+    ask(clients.getFirst(), request, Reply.Done.class, timeout);
   }
 
   @Override
   public ReadResult roundRead(RoundRead roundRead) throws IOException, InterruptedException {
-    return any().ask(roundRead, ReadResult.class, longest(roundRead.finalRead()));
+    return askAny(roundRead, ReadResult.class, longest(roundRead.finalRead()));
   }
 
   @Override
@@ -295,7 +293,7 @@ public final class ClientFleet implements Fleet {
     FinalRead cluster = inspection.cluster();
     Duration timeout =
         ANSWER.multipliedBy(cluster.nodes().size() + 1L).plusMillis(cluster.timeoutMillis());
-    return any().ask(inspection, ReadResult.class, timeout);
+    return askAny(inspection, ReadResult.class, timeout);
   }
 
   @Override
@@ -318,7 +316,11 @@ public final class ClientFleet implements Fleet {
         if (control != null && control.isOpen()) {
           calls.add(
               () -> {
-                call.make(client, control);
+                try {
+                  call.make(client, control);
+                } catch (IOException failure) {
+                  throw explained(client, control, failure);
+                }
                 return client;
               });
         }
@@ -331,14 +333,46 @@ public final class ClientFleet implements Fleet {
     }
   }
 
-  private ClientControl any() throws IOException, InterruptedException {
+  private <R extends Reply> R askAny(Request request, Class<R> type, Duration timeout)
+      throws IOException, InterruptedException {
     for (Client client : clients) {
-      ClientControl control = connect(client);
-      if (control != null) {
-        return control;
+      if (connect(client) != null) {
+        return ask(client, request, type, timeout);
       }
     }
-    throw new IOException("No client node can be reached.");
+    throw new IOException(
+        clients.stream()
+            .filter(client -> client.node.state() == NodeState.GONE)
+            .map(client -> ClientEnd.describe(client.node))
+            .findFirst()
+            .orElse("No client node can be reached."));
+  }
+
+  private static <R extends Reply> R ask(
+      Client client, Request request, Class<R> type, Duration timeout)
+      throws IOException, InterruptedException {
+    ClientControl control = client.control;
+    if (control == null) {
+      throw new IOException("Client node %s cannot be reached.".formatted(client.node.name()));
+    }
+    try {
+      return control.ask(request, type, timeout);
+    } catch (IOException failure) {
+      throw explained(client, control, failure);
+    }
+  }
+
+  /** Replaces the failure of a request with the cause of the client's end, if it has ended. */
+  private static IOException explained(Client client, ClientControl control, IOException failure)
+      throws InterruptedException {
+    // The connection closes shortly before the process is seen to have ended.
+    long deadline = System.nanoTime() + (control.isOpen() ? 0 : EXIT.toNanos());
+    while (client.node.state() != NodeState.GONE && System.nanoTime() < deadline) {
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    return client.node.state() == NodeState.GONE
+        ? new IOException(ClientEnd.describe(client.node), failure)
+        : failure;
   }
 
   /** Returns the counters of a dead process: nobody must wait for its operations. */

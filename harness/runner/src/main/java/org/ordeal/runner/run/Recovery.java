@@ -20,6 +20,7 @@ import org.ordeal.history.ClusterEvent.BrokersRestarted;
 import org.ordeal.history.ClusterEvent.NodeStarted;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.NodeKind;
+import org.ordeal.runner.load.ClientEnd;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.workloads.control.Reply;
@@ -72,7 +73,13 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     Map<String, String> lastLogs = new HashMap<>();
     String harness = null;
     for (ClusterNode node : cluster.nodes()) {
-      if (node.state() == NodeState.GONE) {
+      if (node.state() == NodeState.GONE && node.member().kind() == NodeKind.CLIENT) {
+        String message = ClientEnd.describe(node) + ".";
+        ended.add(message);
+        harness = FailureAnalysis.outOfHeap(node).isPresent() ? message : harness;
+        progress.log(message + " Starting it again.");
+        start(node);
+      } else if (node.state() == NodeState.GONE) {
         String message =
             "%s had ended by itself (%s)."
                 .formatted(
@@ -81,7 +88,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
                         ? "exit code " + node.exitCode().getAsInt()
                         : "exit code unknown");
         ended.add(message);
-        if (node.wasSignalled() && node.member().kind() != NodeKind.CLIENT) {
+        if (node.wasSignalled()) {
           harness =
               message + " Something else on this machine killed it, perhaps for lack of memory.";
         }

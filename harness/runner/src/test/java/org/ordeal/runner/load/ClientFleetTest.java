@@ -2,6 +2,7 @@ package org.ordeal.runner.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -14,10 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Scanner;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.NodeState;
@@ -37,6 +41,9 @@ class ClientFleetTest {
 
   /** The requests of the node's present life. */
   private final List<Request> heard = new CopyOnWriteArrayList<>();
+
+  /** The results of the node's methods, by their names. */
+  private final Map<String, Object> answers = new ConcurrentHashMap<>();
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
@@ -63,6 +70,36 @@ class ClientFleetTest {
 
       assertThat(heard).filteredOn(Request.Load.class::isInstance).hasSize(1);
       assertThat(heard.contains(new Request.Hold(true))).isEqualTo(held);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, Terminating due to java.lang.OutOfMemoryError: Java heap space, it ran out of memory",
+    "137, a warning, a signal from outside killed it",
+    "70, No space left on device, 'of an error; it last logged \"No space left on device\"'"
+  })
+  void shouldNameTheCauseOfAClientThatDies(int code, String logged, String cause) throws Exception {
+    answers.putAll(
+        Map.of(
+            "exitCode",
+            OptionalInt.of(code),
+            "wasSignalled",
+            code == 137,
+            "lastLogLines",
+            List.of(logged)));
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        ClientFleet fleet = new ClientFleet(List.of(node()), () -> 0)) {
+      Files.writeString(
+          directory.resolve(ClientControl.CONTROL_FILE), "127.0.0.1:" + server.getLocalPort());
+      Thread.startVirtualThread(() -> live(server, true));
+      fleet.awaitReady(TIMEOUT);
+      answers.put("state", NodeState.GONE);
+
+      assertThatThrownBy(() -> fleet.askFirst(new Request.Hold(true), TIMEOUT))
+          .hasMessage(
+              "Ordeal's client c0 ended with exit code %d, because %s. Its log is nodes/c0/console.log",
+              code, cause);
     }
   }
 
@@ -93,8 +130,7 @@ class ClientFleetTest {
   }
 
   private ClusterNode node() {
-    Map<String, Object> answers =
-        Map.of("name", "c0", "state", NodeState.RUNNING, "directory", directory);
+    answers.putAll(Map.of("name", "c0", "state", NodeState.RUNNING, "directory", directory));
     return (ClusterNode)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
