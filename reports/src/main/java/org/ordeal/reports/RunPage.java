@@ -1,5 +1,6 @@
 package org.ordeal.reports;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.ordeal.reports.timeline.ChartSeries;
 import org.ordeal.reports.timeline.HistorySummary.RoleSpan;
 import org.ordeal.reports.timeline.LatencySummary;
 import org.ordeal.reports.timeline.NodeLogs;
+import org.ordeal.reports.timeline.TimeChart;
 
 /**
  * The data that the template of a run's report needs beside the run's documents.
@@ -83,22 +85,38 @@ record RunPage(RunFiles run, LostMessages lost, boolean listed) {
             .toList();
   }
 
-  /** Returns the latency before the faults, and then that of each fault that has met writes. */
+  /** Returns the histograms of writes by their titles. Each write is in exactly one. */
   public Map<String, List<ChartSeries>> histograms(LatencySummary latencies) {
     Map<String, List<ChartSeries>> figures = new LinkedHashMap<>();
-    String flush = run.info().run().flush().property();
-    figures.put("No fault", List.of(new ChartSeries(flush, 0, latencies.beforeFaults(), "")));
-    List<WritesAfterFault> outages = writes();
-    for (int i = 0; i < outages.size(); i++) {
-      FaultRecord fault = outages.get(i).fault();
-      String nodes = run.info().named(String.join(", ", fault.nodes()));
-      String outage = WritesAfterFault.worst(outages.subList(i, i + 1));
-      figures.put(
-          "Fault %d: %s of %s".formatted(i + 1, fault.fault(), nodes),
-          List.of(new ChartSeries(flush, 0, latencies.under(i), outage)));
+    figures.put("Warm-up", series(latencies.warmUp(), ""));
+    figures.put("No fault", series(latencies.beforeFaults(), ""));
+    for (FaultEpisode episode : FaultEpisode.of(run.results())) {
+      String outage = WritesAfterFault.worst(episode.outages());
+      figures.put(title(episode), series(episode.writes(latencies), outage));
     }
+    figures.put(
+        latencies.hasFaults() ? "Between and after faults" : "During and after faults",
+        series(latencies.outsideFaults(), ""));
     figures.values().removeIf(series -> series.getFirst().chart().total() == 0);
     return figures;
+  }
+
+  private List<ChartSeries> series(TimeChart chart, String outage) {
+    return List.of(new ChartSeries(run.info().run().flush().property(), 0, chart, outage));
+  }
+
+  private String title(FaultEpisode episode) {
+    String numbers =
+        episode.positions().stream()
+            .map(position -> Integer.toString(position + 1))
+            .collect(joining(", "));
+    String names =
+        episode.faults().stream()
+            .map(fault -> fault.fault() + " of " + String.join(", ", fault.nodes()))
+            .distinct()
+            .collect(joining(" + "));
+    String word = episode.positions().size() == 1 ? "Fault" : "Faults";
+    return "%s %s: %s".formatted(word, numbers, run.info().named(names));
   }
 
   public long longestOutageNanos() {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.model.failure.OrdealException;
@@ -19,6 +18,7 @@ import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.FaultEpisode;
 import org.ordeal.reports.Warmth;
 import org.ordeal.reports.WritesAfterFault;
 import org.ordeal.reports.timeline.ChartSeries;
@@ -31,8 +31,8 @@ import org.ordeal.reports.timeline.TimeChart;
  *
  * @param conditions the load and the warmth, in words
  * @param variants the flush modes of these runs
- * @param latencies by fault, {@link #NO_FAULT} first; a series for each variant. Those of simulated
- *     runs have only an outage
+ * @param latencies by {@link FaultEpisode}, {@link #NO_FAULT} first; a series for each variant.
+ *     Those of simulated runs have only an outage
  * @param exposure from the acknowledgement of a message until one disk had it
  */
 record LikeRuns(
@@ -142,6 +142,15 @@ record LikeRuns(
     return fault.fault() + ":" + fault.target();
   }
 
+  /** Names the faults that took effect, without holds; empty if there are none. */
+  private static String name(FaultEpisode episode) {
+    return episode.faults().stream()
+        .filter(fault -> fault.tookEffect() && !fault.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS))
+        .map(LikeRuns::name)
+        .distinct()
+        .collect(joining(" + "));
+  }
+
   private static LikeRuns sum(LoadConditions load, List<SummaryRun> runs, List<String> colours) {
     Map<String, List<MeasuredRun>> byMode =
         runs.stream().map(MeasuredRun::of).collect(groupingBy(one -> one.run.flush()));
@@ -158,9 +167,9 @@ record LikeRuns(
     Map<String, List<ChartSeries>> latencies = new LinkedHashMap<>();
     latencies.put(NO_FAULT, each.apply(LikeRuns::beforeFaults));
     runs.stream()
-        .flatMap(run -> run.results().faults().stream())
-        .filter(fault -> fault.tookEffect() && !fault.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS))
+        .flatMap(run -> FaultEpisode.of(run.results()).stream())
         .map(LikeRuns::name)
+        .filter(name -> !name.isEmpty())
         .distinct()
         .forEach(fault -> latencies.put(fault, each.apply(own -> under(fault, own))));
     latencies
@@ -179,15 +188,15 @@ record LikeRuns(
   private static ChartSeries under(String fault, List<MeasuredRun> runs) {
     List<TimeChart> charts = new ArrayList<>();
     List<WritesAfterFault> outages = new ArrayList<>();
-    for (MeasuredRun one : runs) {
-      List<WritesAfterFault> all = WritesAfterFault.of(one.run.results());
-      IntStream.range(0, all.size())
-          .filter(i -> all.get(i).fault().tookEffect() && name(all.get(i).fault()).equals(fault))
-          .forEach(
-              i -> {
-                charts.add(one.latencies.under(i));
-                outages.add(all.get(i));
-              });
+    for (MeasuredRun measured : runs) {
+      for (FaultEpisode episode : FaultEpisode.of(measured.run.results())) {
+        if (name(episode).equals(fault)) {
+          charts.add(episode.writes(measured.latencies));
+          episode.outages().stream()
+              .filter(outage -> outage.fault().tookEffect())
+              .forEach(outages::add);
+        }
+      }
     }
     return ChartSeries.of(charts, WritesAfterFault.worst(outages));
   }

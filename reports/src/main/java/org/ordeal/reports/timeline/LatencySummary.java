@@ -205,10 +205,33 @@ public final class LatencySummary {
    * outage, not the cost of a flush mode.
    */
   public TimeChart beforeFaults() {
+    return writes(Phase.BEFORE);
+  }
+
+  /** Returns the writes until the cluster kept up with the load, unless they met a fault. */
+  public TimeChart warmUp() {
+    return writes(Phase.WARM_UP);
+  }
+
+  /** Returns the writes after the start of the first fault that are {@link #under} no fault. */
+  public TimeChart outsideFaults() {
+    TimeChart rest = writes(Phase.DURING).plus(writes(Phase.AFTER));
+    for (int fault : byFault.keySet().stream().map(FaultLatencyTag::fault).distinct().toList()) {
+      rest = rest.minus(under(fault));
+    }
+    return rest;
+  }
+
+  /** Returns whether any write is {@link #under} a fault. Older runs did not record that. */
+  public boolean hasFaults() {
+    return !byFault.isEmpty();
+  }
+
+  private TimeChart writes(Phase phase) {
     TimeChart all = TimeChart.empty();
     for (var one : byTag.entrySet()) {
       LatencyTag tag = one.getKey();
-      if (tag.phase() != Phase.BEFORE || !LogOperations.writes(tag.operation())) {
+      if (tag.phase() != phase || !LogOperations.writes(tag.operation())) {
         continue;
       }
       if (tag.outcome() == OperationType.OK || !hasOutcomes()) {

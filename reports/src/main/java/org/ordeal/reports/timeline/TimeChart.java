@@ -38,6 +38,19 @@ public record TimeChart(Histogram nanos, long never) {
     return new TimeChart(sum, never + other.never);
   }
 
+  /** Returns a new chart without the samples of another, as far as this chart has them. */
+  TimeChart minus(TimeChart other) {
+    Histogram rest = new Histogram(3);
+    for (var step : nanos.recordedValues()) {
+      long value = step.getValueIteratedTo();
+      long taken = value > other.nanos.getMaxValue() ? 0 : other.nanos.getCountAtValue(value);
+      if (step.getCountAtValueIteratedTo() > taken) {
+        rest.recordValueWithCount(value, step.getCountAtValueIteratedTo() - taken);
+      }
+    }
+    return new TimeChart(rest, Math.max(0, never - other.never));
+  }
+
   public long total() {
     return nanos.getTotalCount() + never;
   }

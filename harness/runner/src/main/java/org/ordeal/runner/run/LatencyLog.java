@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
@@ -77,26 +78,32 @@ final class LatencyLog implements AutoCloseable {
    *
    * @param completedNanos nanoseconds since the start of the run
    */
-  void record(TimedAttempt attempt, OperationType outcome, long completedNanos) {
+  void record(TimedAttempt given, OperationType outcome, long completedNanos) {
     if (completedNanos / SECOND > second) {
       second = completedNanos / SECOND;
       flush(open.headMap(second - OPEN_SECONDS));
     }
+    String f = given.invocation.f();
+    if (f.equals(LogOperations.GARBLED_ANSWER)) {
+      return;
+    }
+    boolean acknowledged = outcome == OperationType.OK;
+    OptionalInt fault =
+        LogOperations.writes(f) ? disturbances.faultOf(given.dueNanos) : OptionalInt.empty();
+    // A write that meets a fault must not count for the warm-up or the baseline as well.
+    TimedAttempt attempt =
+        fault.isPresent() && given.phase != Phase.AFTER
+            ? new TimedAttempt(given.invocation, Phase.DURING, given.dueNanos)
+            : given;
     add(attempt, tag(attempt, outcome), completedNanos);
-    String f = attempt.invocation.f();
     if (!LogOperations.writes(f) && !f.equals(WireHistory.SEND)) {
       add(attempt, tag(attempt, null), completedNanos);
       return;
     }
-    boolean acknowledged = outcome == OperationType.OK;
-    if (LogOperations.writes(f)) {
-      disturbances
-          .faultOf(attempt.dueNanos)
-          .ifPresent(
-              fault -> add(attempt, new FaultLatencyTag(fault, acknowledged), completedNanos));
-      if (acknowledged) {
-        disturbances.acknowledged(attempt.dueNanos, completedNanos);
-      }
+    fault.ifPresent(
+        number -> add(attempt, new FaultLatencyTag(number, acknowledged), completedNanos));
+    if (acknowledged && LogOperations.writes(f)) {
+      disturbances.acknowledged(attempt.dueNanos, completedNanos);
     }
     // The key of a register is queue/register.
     String queue = String.valueOf(attempt.invocation.key()).split("/", 2)[0];

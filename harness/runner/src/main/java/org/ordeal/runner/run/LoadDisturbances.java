@@ -1,6 +1,8 @@
 package org.ordeal.runner.run;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
@@ -17,11 +19,13 @@ import org.ordeal.history.ClusterEvent.Stage;
 final class LoadDisturbances {
   private static final long OPEN = Long.MAX_VALUE;
 
-  /** No client waits so long for an answer. */
-  private static final long FORGOTTEN_AFTER_NANOS = 300_000_000_000L;
+  private final Map<Integer, FaultReach> byNumber = new HashMap<>();
 
-  /** By number; only recent ones. */
-  private final Map<Integer, FaultReach> faults = new HashMap<>();
+  /** All faults, since a send of a client that was killed is recorded only at the end. */
+  private final NavigableMap<Long, FaultReach> byStart = new TreeMap<>();
+
+  /** The faults whose reach has not ended, in order of their start. */
+  private final List<FaultReach> reaching = new ArrayList<>();
 
   private final NavigableMap<Long, Long> pauses = new TreeMap<>();
 
@@ -29,21 +33,28 @@ final class LoadDisturbances {
   private static final class FaultReach {
     final int number;
     final long fromNanos;
+
+    /** The earlier faults whose reach had not ended at its start, in order of their start. */
+    final List<FaultReach> enclosing;
+
     long healedNanos = OPEN;
     long toNanos = OPEN;
 
-    FaultReach(int number, long fromNanos) {
+    FaultReach(int number, long fromNanos, List<FaultReach> enclosing) {
       this.number = number;
       this.fromNanos = fromNanos;
+      this.enclosing = List.copyOf(enclosing);
     }
   }
 
   void add(long nanos, ClusterEvent event) {
     if (event instanceof FaultChanged change) {
       FaultReach fault =
-          faults.computeIfAbsent(change.fault().number(), number -> new FaultReach(number, nanos));
+          byNumber.computeIfAbsent(change.fault().number(), number -> begin(number, nanos));
       if (change.stage() == Stage.REFUSED) {
-        faults.remove(fault.number);
+        fault.toNanos = fault.fromNanos;
+        reaching.remove(fault);
+        byStart.remove(fault.fromNanos, fault);
       } else if (change.stage() == Stage.HEALED) {
         fault.healedNanos = nanos;
       }
@@ -57,34 +68,43 @@ final class LoadDisturbances {
     }
   }
 
+  private FaultReach begin(int number, long nanos) {
+    long fromNanos = byStart.isEmpty() ? nanos : Math.max(nanos, byStart.lastKey() + 1);
+    FaultReach fault = new FaultReach(number, fromNanos, reaching);
+    byStart.put(fromNanos, fault);
+    reaching.add(fault);
+    return fault;
+  }
+
   /** Notes an acknowledged write, which ends the reach of the faults that were healed before. */
   void acknowledged(long dueNanos, long nanos) {
-    faults.values().removeIf(fault -> fault.toNanos < nanos - FORGOTTEN_AFTER_NANOS);
-    for (FaultReach fault : faults.values()) {
+    for (FaultReach fault : reaching) {
       if (fault.healedNanos < dueNanos) {
-        fault.toNanos = Math.min(fault.toNanos, nanos);
+        fault.toNanos = nanos;
       }
     }
+    reaching.removeIf(fault -> fault.toNanos != OPEN);
   }
 
   /**
-   * Returns the fault that a write has met, which ends now. That is the last one that had begun
-   * when the write was due, or else the first that began while it waited. A fault within another
-   * takes the writes that it overlaps.
+   * Returns the fault that a write has met, which ends now. That is the last one that had begun and
+   * still reached it when it was due, or else the first that began while it waited. Reports add up
+   * the writes of faults that overlap.
    */
   OptionalInt faultOf(long dueNanos) {
-    FaultReach present = null;
-    FaultReach next = null;
-    for (FaultReach fault : faults.values()) {
-      if (fault.fromNanos > dueNanos) {
-        next = next == null || fault.fromNanos < next.fromNanos ? fault : next;
-      } else if (dueNanos < fault.toNanos) {
-        present = present == null || fault.fromNanos > present.fromNanos ? fault : present;
+    var last = byStart.floorEntry(dueNanos);
+    if (last != null) {
+      if (dueNanos < last.getValue().toNanos) {
+        return OptionalInt.of(last.getValue().number);
+      }
+      for (FaultReach outer : last.getValue().enclosing.reversed()) {
+        if (dueNanos < outer.toNanos) {
+          return OptionalInt.of(outer.number);
+        }
       }
     }
-    boolean later = next != null && (present == null || next.fromNanos < present.healedNanos);
-    FaultReach met = later ? next : present;
-    return met == null ? OptionalInt.empty() : OptionalInt.of(met.number);
+    var next = byStart.higherEntry(dueNanos);
+    return next == null ? OptionalInt.empty() : OptionalInt.of(next.getValue().number);
   }
 
   /** Returns for how much of a time Ordeal had paused the load. */
