@@ -17,11 +17,11 @@ final class GarbledAnswerLog implements Consumer<GarbledAnswer> {
   /** A broker may garble every answer of a long run, and the first already fails it. */
   private static final int MAX_PLACES = 10_000;
 
-  private record Place(
+  private record RecordedPlace(
       String node, String request, @Nullable String queue, @Nullable Long offset) {}
 
   private final Recorder recorder;
-  private final Set<Place> recorded = new HashSet<>();
+  private final Set<RecordedPlace> recorded = new HashSet<>();
   private @Nullable RecordedProcess process;
 
   GarbledAnswerLog(Recorder recorder) {
@@ -30,7 +30,8 @@ final class GarbledAnswerLog implements Consumer<GarbledAnswer> {
 
   @Override
   public synchronized void accept(GarbledAnswer answer) {
-    Place place = new Place(answer.node(), answer.request(), answer.queue(), answer.offset());
+    RecordedPlace place =
+        new RecordedPlace(answer.node(), answer.request(), answer.queue(), answer.offset());
     if (recorded.size() < MAX_PLACES && recorded.add(place)) {
       process = process == null ? recorder.newProcess() : process;
       process.invoke(LogOperations.GARBLED_ANSWER, answer.queue(), answer.node(), answer.offset());

@@ -20,14 +20,15 @@ public final class AnswerCheck {
   private AnswerCheck() {}
 
   /** Several clients may have got the same answer. */
-  private record Place(String node, String queue, long offset, String problem) {}
+  private record DamagedAnswer(String node, String queue, long offset, String problem) {}
 
   /** Reports each place at which a node has garbled an answer. */
   public static CheckResult check(History history) {
     AnomalyCollector anomalies = new AnomalyCollector(history);
-    Set<Place> places = new HashSet<>();
+    Set<DamagedAnswer> places = new HashSet<>();
     for (GarbledAnswerOp answer : history.all(GarbledAnswerOp.class).toList()) {
-      if (places.add(new Place(answer.node(), answer.key(), answer.offset(), answer.error()))) {
+      if (places.add(
+          new DamagedAnswer(answer.node(), answer.key(), answer.offset(), answer.error()))) {
         AnomalyDetails details = AnomalyDetails.NONE.node(answer.node());
         anomalies.add(
             AnomalyKind.GARBLED_ANSWER,
