@@ -47,7 +47,7 @@ final class JenkinsHeaderIT {
         """);
 
     // In both modes: bars for no fault, two faults and exposure; curves for the first and the last.
-    assertThat(output).contains("seen 6px,8,12.");
+    assertThat(output).contains("seen 6px,%d,12.".formatted(RowStatus.values().length));
     assertThat(Chromium.console(output)).isEmpty();
   }
 

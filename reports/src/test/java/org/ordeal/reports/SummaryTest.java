@@ -76,6 +76,7 @@ class SummaryTest {
     "INHERITED, 0, 0, 1",
     "ACCEPTED, 0, 0, 1",
     "NOT_RUN, 0, 1, 1",
+    "SKIPPED, 0, 0, 1",
     "UNKNOWN, 0, 1, 0",
     "FAIL, 1, 0, 0"
   })
