@@ -16,10 +16,6 @@
 
   <dependencies>
     <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-checks</artifactId>
     </dependency>

@@ -63,13 +63,13 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.DiskRecord;
-import org.ordeal.findings.ImageEvidence;
 import org.ordeal.findings.KnownDefects;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.ImageEvidence;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
@@ -327,13 +327,12 @@ public final class Exploration {
               ? first -> fixture.recordRecovery(process, first)
               : first -> new RecordedStart(process.recover(first, first.moment()), null);
       progress.phase("explore");
-      search =
-          new Search(
-              load, syncs, this::recognise, process, recorder, spec.time(), spec.seed(), progress);
+      search = new Search(load, syncs, process, recorder, spec.time(), spec.seed(), progress);
       if (fast && traits.lineage() == Lineage.REFERENCE) {
         search.useHelperAsBroker();
       }
-      if (compared) {
+      // Each release of Apache fails on some images, so its first failure says little.
+      if (compared || traits.lineage() == Lineage.APACHE) {
         search.goOnAfterFailures();
       }
       search.run(fast ? helper : null, lanes).ifPresent(why -> ruleOutPass(UNDECIDED_CHECK, why));
@@ -444,7 +443,12 @@ public final class Exploration {
         Path home = files.path().resolve(kept.group().directory());
         kept.image().writeTo(Files.createDirectories(home.resolve("store")));
         Documents.write(home.resolve(KeptImages.MOMENT), kept.image().moment());
-        groups.add(kept.group());
+        ImageAnomaly shown = kept.group().anomaly();
+        groups.add(
+            shown.waived()
+                ? kept.group()
+                : kept.group()
+                    .as(recognise(shown.kind(), shown.details(), kept.image().evidence())));
       }
       files.publishAll();
     }

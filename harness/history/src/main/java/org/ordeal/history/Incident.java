@@ -2,8 +2,13 @@ package org.ordeal.history;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -62,6 +67,24 @@ public record Incident(
     SHADOWED,
     /** No message is left. */
     ALL
+  }
+
+  /**
+   * Counts what was affected: several checks and replicas may show the same message. Damage to
+   * stores names no message, so it counts once for each damaged copy.
+   */
+  public static long count(List<Incident> incidents) {
+    Set<List<?>> messages = new HashSet<>();
+    Map<String, Long> others = new HashMap<>();
+    for (Incident incident : incidents) {
+      AnomalyDetails details = incident.anomaly().details();
+      if (details.message() == null) {
+        others.merge(incident.check(), details.occurrences(), Long::sum);
+      } else {
+        messages.add(Arrays.asList(details.sentMessage(), details.group()));
+      }
+    }
+    return messages.size() + others.values().stream().reduce(0L, Math::max);
   }
 
   public AnomalyKind kind() {

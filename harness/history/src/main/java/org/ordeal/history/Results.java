@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.holds.AckTable;
@@ -170,12 +172,18 @@ public record Results(
 
   /** Returns the same results of a command that ended with another exit code. */
   public Results withExitCode(int code) {
-    return with(code, failures);
+    return with(code, reason, failures, loggedDefects);
   }
 
   /** Returns the same results with other descriptions of the failures. */
   public Results withFailures(List<Failure> described) {
-    return with(exitCode, described);
+    return with(exitCode, reason, described, loggedDefects);
+  }
+
+  /** Returns the same results with sentences on what the logs prove, which also end the reason. */
+  public Results withLoggedDefects(List<String> sentences) {
+    String longer = String.join(" ", Stream.concat(Stream.of(reason), sentences.stream()).toList());
+    return with(exitCode, longer, failures, sentences);
   }
 
   /**
@@ -186,11 +194,11 @@ public record Results(
     return !failures.isEmpty() && failures.stream().allMatch(Failure::isEarlyAcknowledgement);
   }
 
-  private Results with(int code, List<Failure> described) {
+  private Results with(int code, String why, List<Failure> described, List<String> logged) {
     return new Results(
         verdict,
         code,
-        reason,
+        why,
         messages,
         obligations,
         proven,
@@ -204,7 +212,7 @@ public record Results(
         acknowledgements,
         exposure,
         deliveries,
-        loggedDefects,
+        logged,
         pending,
         guarantees);
   }
@@ -338,10 +346,12 @@ public record Results(
    * @param unrecovered nodes or groups that did not come back, where that is the failure
    * @param acknowledged when the missing messages were acknowledged; null where none is missing, or
    *     that is not known
-   * @param known the defect that it was recognised as, by evidence on every occurrence; else null
+   * @param known the defect that it was recognised as, by evidence on every occurrence; else null.
+   *     Of several defects, the one with the most occurrences
    * @param resembles the id of a defect with the same symptoms, if that evidence is lacking
    * @param suspect advice if an old release or a mistake in the files may be the cause; else null
    * @param evidence the facts about its cause
+   * @param clues further hints at its cause; null for none
    */
   public record Failure(
       @JsonProperty("sentence") String message,
@@ -351,7 +361,8 @@ public record Results(
       @Nullable DefectMatch known,
       @JsonInclude(NON_NULL) @Nullable String resembles,
       @JsonInclude(NON_NULL) @Nullable String suspect,
-      FailureEvidence evidence) {
+      FailureEvidence evidence,
+      @JsonInclude(NON_NULL) @Nullable FailureClues clues) {
 
     /**
      * Times of the first and the last of some events, in nanoseconds since the start of the run.
@@ -361,6 +372,44 @@ public record Results(
     public Failure {
       anomalies = Map.copyOf(anomalies);
       unrecovered = List.copyOf(unrecovered);
+    }
+
+    /** Makes one without clues. */
+    public Failure(
+        String message,
+        Map<AnomalyKind, Long> anomalies,
+        List<String> unrecovered,
+        @Nullable Span acknowledged,
+        @Nullable DefectMatch known,
+        @Nullable String resembles,
+        @Nullable String suspect,
+        FailureEvidence evidence) {
+      this(
+          message, anomalies, unrecovered, acknowledged, known, resembles, suspect, evidence, null);
+    }
+
+    /** Returns the same failure with other clues. */
+    public Failure with(FailureClues hints) {
+      return new Failure(
+          message,
+          anomalies,
+          unrecovered,
+          acknowledged,
+          known,
+          resembles,
+          suspect,
+          evidence,
+          hints);
+    }
+
+    /** Returns each defect that some of its occurrences were recognised as. */
+    public List<DefectMatch> defects() {
+      Stream<DefectMatch> ofParts = shares().stream().map(DefectShare::defect);
+      return Stream.concat(Stream.ofNullable(known), ofParts).distinct().toList();
+    }
+
+    private List<DefectShare> shares() {
+      return clues == null ? List.of() : clues.shares();
     }
 
     /** Returns whether it has put messages at risk, and has not harmed any. */
@@ -438,13 +487,36 @@ public record Results(
       if (known == null && evidence.allowed != null) {
         return evidence.allowed;
       }
-      return (known == null && suspect != null ? word() + "." : DefectMatch.message(known))
-          + (suspect == null ? "" : " " + suspect)
-          + (resembles == null
-              ? ""
-              : " It resembles %s, but lacks the evidence of that cause.".formatted(resembles));
+      List<String> sentences = new ArrayList<>();
+      long recognised = shares().stream().mapToLong(DefectShare::count).sum();
+      if (known == null && recognised > 0) {
+        sentences.add(
+            "%s: known findings explain only %d of its %d occurrences."
+                .formatted(word(), Math.min(recognised, count() - 1), count()));
+      } else if (known == null) {
+        sentences.add(suspect == null ? DefectMatch.message(null) : word() + ".");
+      }
+      defects().stream().map(DefectMatch::message).forEach(sentences::add);
+      if (suspect != null) {
+        sentences.add(suspect);
+      }
+      if (resembles != null) {
+        sentences.add(
+            "It resembles %s, but lacks the evidence of that cause.".formatted(resembles));
+      }
+      return String.join(" ", sentences);
     }
   }
+
+  /**
+   * Hints at the cause of a failure that is not simply one known defect. They decide nothing.
+   *
+   * @param shares the known defects that explain parts of it, the largest part first
+   */
+  public record FailureClues(List<DefectShare> shares) {}
+
+  /** The number of a failure's occurrences that were recognised as one defect. */
+  public record DefectShare(DefectMatch defect, long count) {}
 
   /**
    * The facts about the cause of a failure.

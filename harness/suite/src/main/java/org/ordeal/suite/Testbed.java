@@ -16,6 +16,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.findings.Labeller;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
@@ -289,7 +290,7 @@ public class Testbed {
 
   /** Judges each round that a run began. */
   List<Results> rounds(RunOutcome run) {
-    return Judge.of(run.directory()).rounds(CheckBudget.standard());
+    return Labeller.of(Judge.of(run.directory())).rounds(CheckBudget.standard());
   }
 
   /** Runs work on this thread, and interrupts the thread if the user asks to stop meanwhile. */

@@ -34,13 +34,14 @@ class ArchitectureTest {
           Map.entry("model", List.of("history")),
           Map.entry("workloads", List.of("checks")),
           Map.entry("verdict", List.of("checks", "model")),
+          Map.entry("findings", List.of("verdict")),
           Map.entry("gate", List.of("model")),
-          Map.entry("lint", List.of("verdict")),
+          Map.entry("lint", List.of("findings")),
           Map.entry("simulation", List.of()),
           Map.entry("cluster", List.of("model", "faults", "workloads", "simulation")),
           Map.entry("conformance", List.of("cluster", "reports")),
           Map.entry("stores", List.of("cluster", "verdict")),
-          Map.entry("runner", List.of("stores", "reports")),
+          Map.entry("runner", List.of("stores", "reports", "findings")),
           Map.entry("explore", List.of("runner")),
           Map.entry("suite", List.of("explore", "conformance", "gate")),
           Map.entry("live", List.of("runner")),
@@ -75,7 +76,7 @@ class ArchitectureTest {
   }
 
   private static String moduleOf(JavaClass type) {
-    return type.getName().split("\\.")[2].replace("findings", "verdict");
+    return type.getName().split("\\.")[2];
   }
 
   @Test
@@ -123,6 +124,20 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .haveNameMatching("org\\.ordeal\\.findings\\..*|.*DefectMatch")
+        .check(HARNESS);
+  }
+
+  /** The three classes keep the lines that labels need, and label finished results. */
+  @Test
+  void shouldKeepKnownDefectsOutOfRunsAndExplorations() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("org.ordeal.runner..", "org.ordeal.explore..")
+        .and()
+        .haveNameNotMatching(".*\\.(RunFacts|RunResults|Exploration|RunPlan)")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.ordeal.findings..")
         .check(HARNESS);
   }
 

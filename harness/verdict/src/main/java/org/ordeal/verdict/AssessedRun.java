@@ -25,7 +25,6 @@ import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.delivery.DeliveryMeter;
 import org.ordeal.checks.delivery.PendingWork;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.findings.Recognizer;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
@@ -71,7 +70,6 @@ final class AssessedRun {
   private final History history;
   private final ExposureCheck exposure;
   private final RunRulings seen;
-  private final Recognizer recognizer;
   private final Causes causes;
   private final DeliveryFigures figures;
   private final List<RoundSpan> rounds;
@@ -102,14 +100,8 @@ final class AssessedRun {
     seen = new RunRulings(info, evidence, history, found);
     this.program = program.stream().map(one -> RuledCheck.of(one, seen.waivers::rule)).toList();
     figures = DeliveryMeter.measure(history, evidence.faults());
-    recognizer =
-        Recognizer.of(
-            info,
-            evidence.faults(),
-            seen.proofs.unjudged(),
-            evidence.nodes(),
-            FaultTimeline.of(history));
-    causes = new Causes(history, recognizer, seen.accounts.violations());
+    causes =
+        new Causes(info, evidence, history, seen.proofs.unjudged(), seen.accounts.violations());
     guarantees = guarantees();
     Assessment ofFiles = assess();
     assessment = ofFiles.withFirst(damage.apply(ofFiles));
@@ -169,12 +161,6 @@ final class AssessedRun {
     // Any other gap may be the reason why a guarantee was not tested, and may allow another try.
     if (gaps.isEmpty()) {
       gaps.addAll(TestedGuarantees.gaps(guarantees));
-    }
-    // Signatures read the counts of the run.
-    if (!failures.isEmpty()) {
-      var unlabelled = new Assessment(failures, gaps);
-      Results counted = describe(unlabelled, RoundSpan.whole(evidence), recognizer.proofs());
-      failures = recognizer.label(counted).failures();
     }
     var untrusted =
         evidence.proofs().stream()
@@ -275,7 +261,7 @@ final class AssessedRun {
         seen.acknowledgements,
         exposure.during(span),
         whole ? figures : figures.ofFaults(first, proofs.size()),
-        recognizer.logged(part.verdict() == Verdict.FAIL),
+        List.of(),
         // Faults that spare the leader only prepare the one that hits it.
         proofs.stream()
             .min(Comparator.comparing(one -> !one.hitLeader()))
@@ -304,7 +290,6 @@ final class AssessedRun {
     if (info.spec().cluster().proxies() > 0) {
       sentences.add("The load used Apache's gRPC client, through Apache's proxy.");
     }
-    sentences.addAll(recognizer.logged(part.verdict() == Verdict.FAIL));
     sentences.add(part.verdict() == Verdict.PASS && whole ? untested() : "");
     sentences.add(features());
     sentences.add("System under test: %s.".formatted(info.traits().title()));

@@ -66,7 +66,9 @@ final class Starvation {
 
   private final long timeoutNanos;
   private final boolean saturated;
-  private final String traces;
+
+  /** The values of the messages that a broker has given up, by its own log. */
+  private final Set<String> dropped;
 
   /** The kind of node in which controllers run, if there are any. */
   private final NodeKind elector;
@@ -82,7 +84,9 @@ final class Starvation {
             ? NodeKind.NAMESERVER
             : NodeKind.CONTROLLER;
     this.history = history;
-    traces = evidence.nodes().traces().toString();
+    List<String> logged =
+        evidence.nodes().traces().values().stream().flatMap(List::stream).toList();
+    dropped = info.traits().logFacts().droppedMessages(logged);
     timeline = FaultTimeline.of(history);
     timeoutNanos = info.spec().faults().recovery().toNanos();
     saturated =
@@ -147,7 +151,7 @@ final class Starvation {
     boolean stored =
         details.observed() == ObservedState.ONLY_IN_LOG
             || history.survived(history.message(String.valueOf(details.message())));
-    boolean loggedAsDropped = traces.contains("ordeal:" + details.message() + ":");
+    boolean loggedAsDropped = dropped.contains(String.valueOf(details.message()));
     return stored && !loggedAsDropped && during(servers.or(NodeKind::isClientOfBrokers), from, to);
   }
 

@@ -1,6 +1,7 @@
 /**
  * The verdict of a run, derived from its directory alone. {@link org.ordeal.verdict.Judge} is the
  * only source of verdicts: {@code run}, {@code audit}, {@code check} and {@code gate} all ask it.
+ * It knows no defect by name: the module {@code findings} labels its failures afterwards.
  *
  * <p><b>Rounds.</b> A round has the failures that name one of its faults or showed in it, and the
  * gaps that overlap it. One cause counts once: the reused offset of a lost message is a

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Results;
@@ -20,10 +20,17 @@ class CorpusTest {
   private static final Path CORPUS = Path.of("src/test");
   private static final String TABLE = "src/test/verdicts.csv";
 
+  /** Returns the rows without those that {@code LabellerTest} judges, and labels too. */
+  static Stream<Arguments> rows() throws IOException {
+    return Files.readAllLines(Path.of(TABLE)).stream()
+        .filter(row -> !row.matches("|#.*|(findings|signatures|holds)/.*"))
+        .map(row -> row.split("\\s*\\|\\s*", -1))
+        .map(row -> Arguments.of(row[0], row[1], row[2]));
+  }
+
   @ParameterizedTest
-  @CsvFileSource(files = TABLE, delimiter = '|')
-  void shouldReachTheExpectedVerdict(
-      String run, Verdict verdict, @Nullable String why, @Nullable String defects) {
+  @MethodSource("rows")
+  void shouldReachTheExpectedVerdict(String run, Verdict verdict, String why) {
     Results results =
         Judge.of(RunDirectory.existing(CORPUS.resolve(run))).judge(CheckBudget.standard());
 
@@ -32,11 +39,6 @@ class CorpusTest {
       assertThat(results.violations()).as(results.reason()).contains(why);
     } else if (verdict == Verdict.UNKNOWN) {
       assertThat(results.reason()).contains(why);
-    }
-    if (defects != null) {
-      assertThat(results.failures())
-          .map(failure -> failure.known() == null ? "new" : failure.known().id())
-          .containsOnly(defects.split(" "));
     }
   }
 

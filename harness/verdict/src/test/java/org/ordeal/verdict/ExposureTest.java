@@ -214,7 +214,6 @@ class ExposureTest {
         judge(
             new RunDirectory(Path.of("src/test/findings/dledger-unsynced.no-crash")), Verdict.FAIL);
     assertThat(results.violations()).containsExactly("gone-after-restart", "not-durable");
-    assertThat(results.failures().getLast().known()).extracting("id").isEqualTo("dledger-unsynced");
     assertThat(results.exposure().times())
         .extracting(TimeToDurable::exposed)
         .containsExactly(235L, 627L);

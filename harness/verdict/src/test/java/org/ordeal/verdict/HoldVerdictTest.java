@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable.AckCell;
 import org.ordeal.history.holds.AckTable.Waits;
@@ -74,13 +75,11 @@ class HoldVerdictTest {
     "HALF_MESSAGE, FLUSH_DISK_TIMEOUT, OWN_DISK",
     "SEND, FLUSH_DISK_TIMEOUT, OWN_DISK"
   })
-  void shouldFailAsNewIfOneKindTakesATimeoutForSuccess(RequestKind kind, String error, Awaited copy)
+  void shouldFailIfOneKindTakesATimeoutForSuccess(RequestKind kind, String error, Awaited copy)
       throws IOException {
     Results results = judge("sync-master", answering(kind.label(), error, "ok"));
 
     assertThat(results.violations()).containsExactly("acknowledged-under-hold");
-    assertThat(results.failures())
-        .allMatch(failure -> failure.known() == null && failure.resembles() == null);
     assertThat(results.proven()).anyMatch(proof -> proof.verdict() == Verdict.FAIL);
     assertThat(results.acknowledgements().cells())
         .filteredOn(AckCell::violated)
@@ -89,27 +88,10 @@ class HoldVerdictTest {
   }
 
   @Test
-  void shouldKnowThatAnOldReleaseIgnoresAFailedSyncButNotATimeout() throws IOException {
-    Results results =
-        judge(
-            "sync-master",
-            line ->
-                answering("send", "FLUSH_DISK_TIMEOUT", "ok")
-                    .apply(line.replace("5.5.1", "5.1.0")));
-
-    assertThat(results.failures())
-        .extracting(failure -> failure.known() == null ? "" : failure.known().id())
-        .containsExactlyInAnyOrder("", "failed-sync");
-  }
-
-  @Test
   void shouldKnowThatDledgerWaitsForAReplicaAndForNoDisk() throws IOException {
     Results results = judge("dledger", line -> line);
 
-    assertThat(results.failures())
-        .singleElement()
-        .matches(
-            failure -> failure.known() != null && failure.known().id().equals("dledger-unsynced"));
+    assertThat(results.failures()).singleElement().matches(Failure::isEarlyAcknowledgement);
     assertThat(results.acknowledgements().cells())
         .filteredOn(AckCell::required)
         .hasSize(18)

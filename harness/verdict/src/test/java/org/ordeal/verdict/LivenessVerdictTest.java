@@ -250,7 +250,8 @@ class LivenessVerdictTest {
   private Starvation starvation() {
     RunInfo info =
         SampleRuns.info(
-            RunSpec.of("log").withRecovery(Duration.ofSeconds(60)), new Guarantee(true, ""));
+            RunSpec.of("log").withSystem("5.5.1").withRecovery(Duration.ofSeconds(60)),
+            new Guarantee(true, ""));
     var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of(), traces, Map.of());
     var evidence =
         new RunEvidence(

@@ -22,6 +22,7 @@ import org.ordeal.checks.linearizability.Models;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.stores.StoreCheckOptions;
 import org.ordeal.cluster.systems.KnossosJars;
+import org.ordeal.findings.Labeller;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Results;
@@ -201,7 +202,8 @@ public final class CheckCommand extends Subcommand {
     }
     Verdict worst = Verdict.PASS;
     for (RunDirectory run : runs) {
-      Results judgement = judge(run).judgeOrRefuse(CheckBudget.ofTime(budget));
+      Judge judge = judge(run);
+      Results judgement = Labeller.of(judge).label(judge.judgeOrRefuse(CheckBudget.ofTime(budget)));
       List<CheckResult> results = new ArrayList<>(new TreeMap<>(judgement.checks()).values());
       if (json) {
         results.add(verdict(judgement));

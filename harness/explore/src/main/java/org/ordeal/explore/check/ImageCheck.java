@@ -1,7 +1,6 @@
 package org.ordeal.explore.check;
 
 import static org.ordeal.explore.check.RecordedLoad.QUEUE_FILE_BYTES;
-import static org.ordeal.findings.AffectedMessage.isTorn;
 import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
 import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 import static org.ordeal.history.Obligations.ObligationState.UNTESTED;
@@ -33,6 +32,7 @@ import org.ordeal.history.Obligations.Count;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.model.configuration.QueueEntries;
 import org.ordeal.workloads.client.WholeMessage;
 
 /**
@@ -487,7 +487,8 @@ public final class ImageCheck {
       // Skips that a torn entry can explain are counted apart, so that they hide no other skip.
       boolean torn =
           kind == AnomalyKind.SKIPPED_BY_TAG
-              && isTorn(entry.receipt().offset(), guarantee.member(), QUEUE_FILE_BYTES);
+              && QueueEntries.canTear(
+                  entry.receipt().offset(), guarantee.member(), QUEUE_FILE_BYTES);
       AnomalyDetails details =
           AnomalyDetails.of(entry.request().name()).with("damage", torn ? TORN_ENTRY : null);
       ImageAnomaly anomaly = new ImageAnomaly(kind, waived, example, entry.acknowledged(), details);

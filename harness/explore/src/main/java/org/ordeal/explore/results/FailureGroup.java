@@ -56,6 +56,11 @@ public record FailureGroup(
     return new FailureGroup(anomaly, Confirmation.CONFIRMED, List.of(), 0, true, none, "", known);
   }
 
+  /** Returns the same group with the name of a known defect, or for null as new. */
+  public FailureGroup as(@Nullable DefectMatch defect) {
+    return new FailureGroup(anomaly, standing, cause, images, shrunk, story, directory, defect);
+  }
+
   /** Returns the group as a failure for the judge; each image counts as one occurrence. */
   Failure failure() {
     return new Failure(message(), Map.of(anomaly.kind(), Math.max(1, images))).as(known);

@@ -28,7 +28,7 @@ import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 import org.ordeal.faults.disk.trace.Page;
-import org.ordeal.findings.ImageEvidence;
+import org.ordeal.history.anomaly.ImageEvidence;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 

@@ -5,10 +5,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -23,17 +24,17 @@ import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.search.Image.MissingWrite;
 import org.ordeal.explore.search.Shrinker.Shrunk;
-import org.ordeal.findings.ImageEvidence;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Results.DefectMatch;
-import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.ImageEvidence;
+import org.ordeal.history.anomaly.LostWrite;
+import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 
 /**
  * The failing images, grouped by anomaly and cause. The helper proposes groups, and only the
  * process confirms one. The cause is the set of kinds of write that the shrunk image lacks.
  *
  * <p>Each {@linkplain ImageResult#independent independent} anomaly of an image joins a group of its
- * own, and the group of a known defect takes only images that fit its signature. A violation can
+ * own, and a group takes only images with the same damage to the same kind of file. A violation can
  * still hide a second cause, an anomaly that seems to follow from it, or a check that it cut short.
  * So the image is recovered again with the writes of the violation's cause given back, and is
  * judged like any other. Thread-safe, but only one thread may use the process.
@@ -53,13 +54,7 @@ public final class FailingImages {
 
   private record FailingImage(Image image, ImageAnomaly anomaly) {}
 
-  /** The judge's list of known defects. */
-  public interface DefectLookup {
-    /** Returns the defect whose signature fits a violation; null for a new failure. */
-    @Nullable DefectMatch recognise(AnomalyKind kind, AnomalyDetails details, ImageEvidence image);
-  }
-
-  private final class ImageGroup {
+  private static final class ImageGroup {
     Shrunk smallest;
     Confirmation standing;
     final List<Image> untried = new ArrayList<>();
@@ -80,17 +75,18 @@ public final class FailingImages {
       return smallest.image().kinds();
     }
 
-    @Nullable DefectMatch defect() {
-      return defectOf(smallest.image(), anomaly());
-    }
-
-    /** Returns whether an image lacks writes of this group's kinds, and shows the same defect. */
+    /** Returns whether an image lacks writes of this group's kinds, and has the group's damage. */
     boolean explains(Image expanded, ImageAnomaly shown) {
       List<String> cause = cause();
       Image suspect =
           expanded.with(expanded.losses().stream().filter(l -> cause.contains(l.kind())).toList());
-      return suspect.kinds().containsAll(cause)
-          && (defect() == null || Objects.equals(defect(), defectOf(suspect, shown)));
+      return suspect.kinds().containsAll(cause) && isAlike(suspect, shown);
+    }
+
+    /** A cause that needs a torn page or an empty file does not explain an image without one. */
+    boolean isAlike(Image image, ImageAnomaly shown) {
+      return anomaly().details().observed() == shown.details().observed()
+          && damage(image).containsAll(damage(smallest.image()));
     }
 
     FailureGroup told(String directory) {
@@ -102,12 +98,11 @@ public final class FailingImages {
               .sorted()
               .toList();
       return new FailureGroup(
-          anomaly(), standing, cause, images, smallest.complete(), story, directory, defect());
+          anomaly(), standing, cause, images, smallest.complete(), story, directory, null);
     }
   }
 
   private final Recoverer process;
-  private final DefectLookup defects;
   private final BooleanSupplier inTime;
   private final Consumer<String> news;
   private final List<ImageGroup> groups = new ArrayList<>();
@@ -123,27 +118,35 @@ public final class FailingImages {
    * @param inTime whether there is still time for shrinking
    * @param news takes a line when a group is confirmed
    */
-  public FailingImages(
-      Recoverer process, DefectLookup defects, BooleanSupplier inTime, Consumer<String> news) {
-    this.defects = defects;
+  public FailingImages(Recoverer process, BooleanSupplier inTime, Consumer<String> news) {
     this.process = process;
     this.inTime = inTime;
     this.news = news;
   }
 
-  private @Nullable DefectMatch defectOf(Image image, ImageAnomaly anomaly) {
-    return anomaly.waived()
-        ? null
-        : defects.recognise(anomaly.kind(), anomaly.details(), image.evidence());
+  /**
+   * Returns the top folders in which an image lacks writes, with the damage beyond a plain loss.
+   */
+  private static Set<String> damage(Image image) {
+    ImageEvidence evidence = image.evidence();
+    Set<String> damage = new HashSet<>();
+    for (LostWrite write : evidence.writes()) {
+      damage.add(topFolder(write.path()) + ": " + WriteDamage.LOST);
+      damage.add(topFolder(write.path()) + ": " + write.damage());
+    }
+    evidence.emptyFiles().forEach(file -> damage.add(topFolder(file) + ": an empty file"));
+    return damage;
   }
 
-  /**
-   * Returns whether a process has shown a new failure in a shrunk image, which no policy accepts.
-   */
-  synchronized boolean hasNewFailure() {
+  private static String topFolder(String path) {
+    return path.replaceFirst("/.*", "");
+  }
+
+  /** Returns whether a process has shown a violation in a shrunk image. */
+  synchronized boolean hasFailure() {
     return groups.stream()
         .filter(group -> group.standing == Confirmation.CONFIRMED && group.smallest.complete())
-        .anyMatch(group -> !group.anomaly().waived() && group.defect() == null);
+        .anyMatch(group -> !group.anomaly().waived());
   }
 
   /** Takes an outcome of the helper, and shrinks the image with it if the cause may be new. */
@@ -226,15 +229,16 @@ public final class FailingImages {
   }
 
   /**
-   * Adds a group, or merges it into that of the same anomaly, defect and cause. The cause of a
+   * Adds a group, or merges it into that of the same anomaly, cause and damage. The cause of a
    * large image is not known yet, so its group takes no shrunk group in, and replaces none.
    */
   private synchronized void add(ImageGroup group) {
     for (ImageGroup same : groups) {
       if (same.anomaly().resembles(group.anomaly())
           && same.awaitsShrinking == group.awaitsShrinking
-          && Objects.equals(same.defect(), group.defect())
-          && (group.anomaly().waived() || same.cause().equals(group.cause()))) {
+          && (group.anomaly().waived()
+              || (same.cause().equals(group.cause())
+                  && same.isAlike(group.smallest.image(), group.anomaly())))) {
         same.images += group.images - 1;
         join(same, group.smallest.image());
         if (group.standing == Confirmation.CONFIRMED && same.standing != Confirmation.CONFIRMED) {
@@ -364,12 +368,13 @@ public final class FailingImages {
                 && group.explains(large.smallest.image().expanded(), large.anomaly()));
   }
 
+  /** Drops all large images that a shrunk group explains, when a search ends early. */
+  synchronized void dropExplained() {
+    List.copyOf(groups).forEach(this::dropExplainedBy);
+  }
+
   /** Returns the groups, the worst first, each with the name of a directory for its image. */
   public synchronized List<Kept> groups() {
-    if (hasNewFailure()) {
-      // The search may have ended early. Unshrunk, the image of a known defect would look new.
-      List.copyOf(groups).forEach(this::dropExplainedBy);
-    }
     List<Kept> kept = new ArrayList<>();
     for (ImageGroup group :
         groups.stream()

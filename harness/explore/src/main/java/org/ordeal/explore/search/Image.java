@@ -6,7 +6,7 @@ import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.recovery.Recoverer.StoreFiles;
 import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.faults.disk.FileClass;
-import org.ordeal.findings.ImageEvidence;
+import org.ordeal.history.anomaly.ImageEvidence;
 
 /** A store that a power loss could leave. Immutable. */
 public interface Image extends StoreFiles {
@@ -39,7 +39,7 @@ public interface Image extends StoreFiles {
     return losses().stream().map(MissingWrite::kind).distinct().sorted().toList();
   }
 
-  /** Returns the facts by which a known defect is recognised. */
+  /** Returns its differences from the store before the crash. */
   ImageEvidence evidence();
 
   /** Returns the same store, with the writes that depend on its losses as losses of their own. */

@@ -87,7 +87,7 @@ public final class Search {
   private volatile Duration overtimeFrom;
 
   private volatile boolean stopped;
-  private boolean endsAtNewFailure = true;
+  private boolean endsAtFailure = true;
   private long millis;
   private Obligations obligations;
 
@@ -95,7 +95,6 @@ public final class Search {
   public Search(
       Recording load,
       RecordedSyncs syncs,
-      FailingImages.DefectLookup defects,
       Recoverer process,
       RecoveryRecorder recorder,
       Duration time,
@@ -113,7 +112,7 @@ public final class Search {
     this.overtimeFrom = time;
     this.progress = progress;
     this.images = new ImageGenerator(seed);
-    this.failures = new FailingImages(this.process, defects, () -> inOvertime(1), progress::log);
+    this.failures = new FailingImages(this.process, () -> inOvertime(1), progress::log);
     images.add(load);
     CrashTargets plan = new CrashTargets(load, syncs);
     forStore = new ConcurrentLinkedDeque<>(plan.forStore);
@@ -153,14 +152,14 @@ public final class Search {
     forBroker.clear();
   }
 
-  /** Makes the search use its overtime also after a new failure. Call it before the run. */
+  /** Makes the search use its overtime also after a failure. Call it before the run. */
   public void goOnAfterFailures() {
-    endsAtNewFailure = false;
+    endsAtFailure = false;
   }
 
-  /** After a new failure, overtime could not change the verdict. */
+  /** After a failure, overtime could not change the verdict. */
   private boolean isDecided() {
-    return endsAtNewFailure && failures.hasNewFailure();
+    return endsAtFailure && failures.hasFailure();
   }
 
   private boolean within(Duration timeout) {
@@ -263,7 +262,7 @@ public final class Search {
     int turn = 0;
     for (int i = 0; i < MIN_AIMED_STARTS && !stopped && !forBroker.isEmpty(); i++) {
       tryNext(process, forBroker.poll(), true);
-      // Shrink at once: later images join the group, and a new failure ends the search.
+      // Shrink at once: later images join the group, and a failure ends the search.
       do {
         postponeOvertime();
       } while (!stopped && failures.work(helper, true));
@@ -347,6 +346,9 @@ public final class Search {
 
   /** Returns what has been found, the worst first. */
   public List<FailingImages.Kept> groups() {
+    if (isDecided()) {
+      failures.dropExplained();
+    }
     return failures.groups();
   }
 }

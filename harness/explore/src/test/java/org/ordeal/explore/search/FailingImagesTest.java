@@ -24,12 +24,11 @@ import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.explore.search.Image.MissingWrite;
 import org.ordeal.faults.disk.FileClass;
-import org.ordeal.findings.ImageEvidence;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
-import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.history.anomaly.ImageEvidence;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 
@@ -38,13 +37,6 @@ class FailingImagesTest {
   private static final List<FileClass> FILES =
       List.of(FileClass.COMMIT_LOG, FileClass.QUEUE, FileClass.INDEX);
   private static final int[] ALL = IntStream.range(0, 30).toArray();
-
-  /** The loss of write 19 is a known defect. */
-  private static final FailingImages.DefectLookup DEFECTS =
-      (_, _, image) ->
-          image.writes().stream().anyMatch(write -> write.path().equals("19"))
-              ? new DefectMatch("old", "", "", Map.of())
-              : null;
 
   /** Writes 0 to 9 are to the commit log, 10 to 19 to a queue, and so on. */
   private record FakeImage(List<MissingWrite> losses) implements Image {
@@ -99,6 +91,11 @@ class FailingImagesTest {
     public void writeTo(Path directory) {}
   }
 
+  /** In these tests, the loss of write 19 is the failure that was there first. */
+  private static boolean lacks19(FailureGroup group) {
+    return group.story().losses().contains("19");
+  }
+
   private static Recoverer losesIf(Predicate<List<Integer>> lost) {
     return (store, _) ->
         lost.test(((Image) store).expanded().losses().stream().map(MissingWrite::write).toList())
@@ -115,7 +112,7 @@ class FailingImagesTest {
 
   private static FailingImages propose(Recoverer helper, Recoverer process, Image... images)
       throws Exception {
-    FailingImages failures = new FailingImages(process, DEFECTS, () -> true, _ -> {});
+    FailingImages failures = new FailingImages(process, () -> true, _ -> {});
     for (Image image : images) {
       failures.proposed(helper, image, helper.recover(image, image.moment()));
     }
@@ -177,7 +174,7 @@ class FailingImagesTest {
   void shouldShrinkWhatOnlyTheProcessShowsWhileThereIsTime() throws Exception {
     Recoverer process = losesIf(lost -> lost.contains(14));
     for (boolean time : List.of(true, false)) {
-      FailingImages failures = new FailingImages(process, DEFECTS, () -> time, _ -> {});
+      FailingImages failures = new FailingImages(process, () -> time, _ -> {});
       Image image = FakeImage.losing(ALL);
       failures.shown(image, process.recover(image, image.moment()));
       FailureGroup group = groups(failures).getFirst();
@@ -235,7 +232,7 @@ class FailingImagesTest {
       throws Exception {
     for (boolean byHelper : List.of(true, false)) {
       assertThat(explore(byHelper, showing(known, other, 3), FakeImage.losing(3, 19)))
-          .filteredOn(group -> group.fails() && group.known() == null)
+          .filteredOn(group -> group.fails() && !lacks19(group))
           .extracting(FailureGroup::anomaly, group -> group.story().losses())
           .containsExactly(tuple(anomaly(other), List.of("3")));
     }
@@ -270,7 +267,7 @@ class FailingImagesTest {
     for (boolean byHelper : List.of(true, false)) {
       assertThat(explore(byHelper, showing(known, effect, 19), FakeImage.losing(19, 27)))
           .singleElement()
-          .matches(group -> group.known() != null && group.images() == 1)
+          .matches(group -> lacks19(group) && group.images() == 1)
           .extracting(FailureGroup::anomaly)
           .isEqualTo(anomaly(known));
     }
@@ -280,7 +277,7 @@ class FailingImagesTest {
   @Test
   void shouldShrinkAnImageOfTheProcessThatReplacesAProposal() throws Exception {
     Recoverer broker = losesIf(lost -> lost.contains(19));
-    FailingImages failures = new FailingImages(broker, DEFECTS, () -> true, _ -> {});
+    FailingImages failures = new FailingImages(broker, () -> true, _ -> {});
     failures.proposed(broker, FakeImage.losing(19), ImageResult.failure(AnomalyKind.LOST, ""));
     failures.shown(FakeImage.losing(18, 19), ImageResult.failure(AnomalyKind.LOST, ""));
 
@@ -292,20 +289,20 @@ class FailingImagesTest {
   @CsvSource({"27, 1", "26, 0"})
   void shouldTestAnImageForAnotherCauseWhileALargeImageWaits(int write, int news) throws Exception {
     Recoverer broker = losesIf(lost -> lost.contains(19) || lost.contains(27));
-    FailingImages failures = new FailingImages(broker, DEFECTS, () -> true, _ -> {});
+    FailingImages failures = new FailingImages(broker, () -> true, _ -> {});
     failures.shown(FakeImage.losing(18, 19), ImageResult.failure(AnomalyKind.LOST, ""));
     Recoverer helper = showing("LOST", "UNEXPECTED", 27);
     Image image = FakeImage.losing(19, write);
     failures.proposed(helper, image, helper.recover(image, image.moment()));
 
-    assertThat(failures.groups()).filteredOn(kept -> kept.group().known() == null).hasSize(news);
+    assertThat(failures.groups()).filteredOn(kept -> !lacks19(kept.group())).hasSize(news);
   }
 
   /** The time may end before anybody has looked for the second cause of that image. */
   @Test
   void shouldKeepALargeImageWhenAnotherOneIsShrunk() throws Exception {
     Recoverer broker = losesIf(lost -> lost.contains(19) || lost.contains(27));
-    FailingImages failures = new FailingImages(broker, DEFECTS, () -> true, _ -> {});
+    FailingImages failures = new FailingImages(broker, () -> true, _ -> {});
     failures.shown(FakeImage.losing(3, 19), ImageResult.failure(AnomalyKind.LOST, ""));
     failures.shown(FakeImage.losing(19, 27), ImageResult.failure(AnomalyKind.LOST, ""));
     failures.work(null, true);
@@ -319,13 +316,7 @@ class FailingImagesTest {
   void shouldDropALargeImageOnceTheProcessShowsItsCause(AnomalyKind large, int groups)
       throws Exception {
     Recoverer broker = losesIf(_ -> true);
-    FailingImages failures =
-        new FailingImages(
-            broker,
-            (_, _, image) ->
-                image.lacks().isEmpty() ? new DefectMatch("old", "", "", Map.of()) : null,
-            () -> true,
-            _ -> {});
+    FailingImages failures = new FailingImages(broker, () -> true, _ -> {});
     failures.proposed(broker, FakeImage.losing(), ImageResult.failure(AnomalyKind.LOST, ""));
     failures.shown(FakeImage.losing(3), ImageResult.failure(large, ""));
     failures.shown(FakeImage.losing(), ImageResult.failure(AnomalyKind.LOST, ""));
@@ -345,9 +336,7 @@ class FailingImagesTest {
     failures.work(null, false);
     failures.shown(FakeImage.losing(19), ImageResult.failure(AnomalyKind.LOST, ""));
 
-    assertThat(groups(failures))
-        .filteredOn(one -> one.fails() && one.known() == null)
-        .hasSize(news);
+    assertThat(groups(failures)).filteredOn(one -> one.fails() && !lacks19(one)).hasSize(news);
   }
 
   @Test
@@ -366,7 +355,7 @@ class FailingImagesTest {
     images[9] = FakeImage.losing(19, write);
 
     assertThat(explore(true, showing("LOST", "LOST", 27), images))
-        .filteredOn(group -> group.known() == null)
+        .filteredOn(group -> !lacks19(group))
         .hasSize(news);
   }
 
@@ -383,7 +372,7 @@ class FailingImagesTest {
     Recoverer helper = losesIf(lost -> lost.contains(write));
     failures.proposed(helper, FakeImage.losing(write), ImageResult.failure(AnomalyKind.LOST, ""));
 
-    assertThat(groups(failures).stream().anyMatch(group -> group.known() == null)).isEqualTo(isNew);
+    assertThat(groups(failures).stream().anyMatch(group -> !lacks19(group))).isEqualTo(isNew);
   }
 
   @Test
@@ -400,17 +389,14 @@ class FailingImagesTest {
   }
 
   @Test
-  void shouldLetNoKnownDefectHideANewOneInTheSameFiles() throws Exception {
+  void shouldLetNoFailureHideOneInAnotherFolderOfTheSameClass() throws Exception {
     Recoverer broker = losesIf(lost -> lost.contains(19) || lost.contains(12));
     FailingImages known = propose(broker, broker, FakeImage.losing(19), FakeImage.losing(19, 3));
     FailingImages both = propose(broker, broker, FakeImage.losing(19), FakeImage.losing(12));
 
     assertThat(groups(known)).hasSize(1);
-    assertThat(known.hasNewFailure()).isFalse();
-    assertThat(groups(both))
-        .extracting(group -> group.known() == null)
-        .containsExactly(false, true);
-    assertThat(both.hasNewFailure()).isTrue();
+    assertThat(groups(both)).extracting(group -> !lacks19(group)).containsExactly(false, true);
+    assertThat(both.hasFailure()).isTrue();
   }
 
   @Test

@@ -67,14 +67,7 @@ class SearchTest {
 
   private Search search(Recoverer process, RecoveryRecorder recorder) {
     return new Search(
-        load,
-        RecordedSyncs.NOT_OWED,
-        (_, _, _) -> null,
-        process,
-        recorder,
-        Duration.ofHours(1),
-        1,
-        _ -> {});
+        load, RecordedSyncs.NOT_OWED, process, recorder, Duration.ofHours(1), 1, _ -> {});
   }
 
   @Test

@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.lang.module.ModuleDescriptor.Version;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -146,6 +147,17 @@ public record SystemTraits(
             .mapToLong(Long::parseLong)
             .reduce(10_000, Math::max);
     return Duration.ofMillis(lineage == Lineage.REFERENCE ? 0 : longest).plusSeconds(2);
+  }
+
+  /** Returns the meaning of lines in the system's logs. */
+  public LogFacts logFacts() {
+    return lineage == Lineage.APACHE ? LogFacts.APACHE : LogFacts.NONE;
+  }
+
+  /** Returns whether the system is this release or a later one, or names no release. */
+  public boolean isAtLeast(String first) {
+    return !release.matches("\\d{1,4}(\\.\\d{1,4})*")
+        || Version.parse(release).compareTo(Version.parse(first)) >= 0;
   }
 
   /** Returns whether the system declares a behaviour. */

@@ -66,7 +66,8 @@ public record RunEvidence(
    * @param unrecovered nodes and groups that never came back after all faults were healed
    * @param reasons what was seen of them, a sentence each
    * @param withoutMessages brokers that need no final read, since the load did not send to them
-   * @param traces by node: the words in its logs that signatures of known defects look for
+   * @param traces by node: the words in its logs that the system gives a meaning, and those that
+   *     labels look for
    * @param lastLogs by node that did not serve again: the last lines of its log
    */
   public record Nodes(

@@ -2,13 +2,11 @@ package org.ordeal.runner.plan;
 
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.ordeal.cluster.Systems;
-import org.ordeal.findings.KnownDefect.Releases;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.SystemTraits;
@@ -25,7 +23,7 @@ import org.ordeal.workloads.Workload;
  */
 public final class Swarm {
 
-  private static final Releases RECENT = new Releases("5.5.0", false, null, List.of());
+  private static final String RECENT = "5.5.0";
 
   private Swarm() {}
 
@@ -71,7 +69,7 @@ public final class Swarm {
   /** Leaves out the features for which the other system of an upgrade is too old. */
   static Workload alsoOn(Optional<String> other, Workload workload) {
     Set<Feature> on = new HashSet<>(workload.features().stream().map(Feature::named).toList());
-    boolean old = other.filter(name -> !RECENT.contain(Systems.traits(name).release())).isPresent();
+    boolean old = other.filter(name -> !Systems.traits(name).isAtLeast(RECENT)).isPresent();
     return old && on.removeIf(Feature::needsRecentRelease) ? workload.with(on) : workload;
   }
 
@@ -109,7 +107,7 @@ public final class Swarm {
     boolean pops = grpc && feature.check().equals(Feature.PUSH.check());
     return ((feature.needsTimers() || pops) && !timers)
         || (grpc && !feature.worksWithGrpc())
-        || (feature.needsRecentRelease() && !RECENT.contain(system.release()))
+        || (feature.needsRecentRelease() && !system.isAtLeast(RECENT))
         || (feature == Feature.LIMITS && request.load().shape().messageBytes() != null)
         || (feature == Feature.SQL_FILTERS && unknown)
         || ApplicationWorkload.contradicts(given, feature);

@@ -15,9 +15,11 @@ import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
-import org.ordeal.findings.Traces;
 import org.ordeal.history.ClusterEvent.LinksProbed;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
+import org.ordeal.model.configuration.LogFacts;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.store.LogFiles;
 import org.ordeal.runner.nemesis.NemesisJournal;
 
 /**
@@ -30,7 +32,8 @@ import org.ordeal.runner.nemesis.NemesisJournal;
  * into the history as evidence, and every running node writes its threads' stacks to its console,
  * to help with the diagnosis.
  */
-record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk hostDisk) {
+record FailureAnalysis(
+    RunningCluster cluster, NemesisJournal journal, HostDisk hostDisk, LogFacts logs) {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final int TRIES = 3;
@@ -55,7 +58,7 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
     List<String> blamed = new ArrayList<>();
     cluster.nodes().stream()
         .filter(node -> names.contains(node.name()))
-        .forEach(node -> outOfHeap(node).ifPresent(blamed::add));
+        .forEach(node -> outOfHeap(node, logs).ifPresent(blamed::add));
     cluster.disks().ifPresent(disks -> ask(disks, blamed));
     hostDisk.refused().ifPresent(blamed::add);
     Map<String, Object> seen = new TreeMap<>();
@@ -85,16 +88,21 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
   }
 
   /** Returns a sentence if a node has ended for want of heap, whose size the harness has chosen. */
-  static Optional<String> outOfHeap(ClusterNode node) {
+  static Optional<String> outOfHeap(ClusterNode node, LogFacts logs) {
     return Optional.of(
             "%s ran out of the small heap that Ordeal gives it. Give brokers more, such as ORDEAL_BROKER_JAVA_OPTIONS=-Xmx2g."
                 .formatted(node.name()))
         .filter(
             _ ->
                 node.state() == NodeState.GONE
-                    && !Traces.explainEnd(node.directory())
+                    && new LogFiles(node.directory()).find(logs.brokenStore()).isEmpty()
                     && node.lastLogLines(LOG_LINES).stream()
                         .anyMatch(line -> line.contains(OUT_OF_HEAP)));
+  }
+
+  /** Returns the same for a node that logs as Apache's broker does. */
+  static Optional<String> outOfHeap(ClusterNode node) {
+    return outOfHeap(node, SystemTraits.apache("", "").logFacts());
   }
 
   private static void ask(DiskControl disks, List<String> blamed) {

@@ -1,7 +1,5 @@
 package org.ordeal.runner.run;
 
-import static java.util.stream.Collectors.toSet;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +18,6 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.NodeState;
-import org.ordeal.findings.Traces;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.NodeKind;
@@ -28,7 +25,9 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.LogFacts;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
+import org.ordeal.model.store.LogFiles;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.clock.RunClock.ClusterQuery;
@@ -320,6 +319,14 @@ record FinalReadStage(
     return nodes;
   }
 
+  private Set<String> droppedMessages() {
+    LogFacts declared = plan.traits().logFacts();
+    return declared.droppedMessages(
+        cluster.brokerNodes().stream()
+            .flatMap(node -> new LogFiles(node.directory()).find(declared.dropsMessage()).stream())
+            .toList());
+  }
+
   private @Nullable ReadResult readOnce(List<String> unrecovered, boolean waitedInVain)
       throws InterruptedException {
     List<ServingNode> nodes = brokers();
@@ -332,12 +339,7 @@ record FinalReadStage(
       facts.toRead(nodes.stream().map(ServingNode::node).toList());
       if (!dead && plan.workload().holdsMessages()) {
         fleet.awaitHeld(
-            layout,
-            facts.history(clock.startMillis()).events(),
-            cluster.brokerNodes().stream()
-                .flatMap(node -> Traces.dropped(node.directory()))
-                .collect(toSet()),
-            ofHeld);
+            layout, facts.history(clock.startMillis()).events(), droppedMessages(), ofHeld);
       }
       return onEveryReplica(() -> fleet.finalRead(plan.program(), layout, nodes, timeout));
     } catch (IOException ours) {

@@ -296,7 +296,8 @@ public final class Run {
         Thread.interrupted(); // An interrupted thread can neither read nor write files.
         nodes.publish();
         plan.spec().members().parallelStream()
-            .forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
+            .forEach(
+                one -> facts.readLogs(one.name(), run.node(one.name()), plan.traits().logFacts()));
         disk.requireRoom(); // A full disk is the cause of whatever else went wrong.
       }
     } catch (IOException | UncheckedIOException ours) {
@@ -546,7 +547,8 @@ public final class Run {
     reader.finalRead(recovery);
     if (!facts.unrecovered().isEmpty()) {
       facts.blameHarness(
-          new FailureAnalysis(cluster, journal, HostDisk.of(run.path())).of(facts.unrecovered()));
+          new FailureAnalysis(cluster, journal, HostDisk.of(run.path()), plan.traits().logFacts())
+              .of(facts.unrecovered()));
     }
   }
 

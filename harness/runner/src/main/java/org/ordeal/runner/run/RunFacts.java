@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.findings.Traces;
 import org.ordeal.history.CheckResult;
@@ -25,9 +26,11 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.LogFacts;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunEvidence.Round;
+import org.ordeal.model.store.LogFiles;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
@@ -232,9 +235,11 @@ final class RunFacts {
     }
   }
 
-  /** Looks for the traces of known defects in the directory of a node that has ended. */
-  void readLogs(String node, Path directory) {
-    traces.put(node, Traces.in(directory));
+  /** Keeps the lines that the judge and the labels need from the logs of a node that has ended. */
+  void readLogs(String node, Path directory, LogFacts declared) {
+    List<Pattern> sought = new ArrayList<>(declared.dropsMessage());
+    sought.addAll(Traces.patterns());
+    traces.put(node, new LogFiles(directory).find(sought));
   }
 
   void nodesEnded(long nanos) {

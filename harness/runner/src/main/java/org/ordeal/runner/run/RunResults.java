@@ -11,6 +11,7 @@ import java.util.Map;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
+import org.ordeal.findings.Labeller;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
@@ -137,7 +138,9 @@ public record RunResults(
   }
 
   private Judgement judge(HistorySource history) {
-    return Judge.of(run, checks, history).judgeStages(CheckBudget.standard());
+    Judge judge = Judge.of(run, checks, history);
+    Judgement judged = judge.judgeStages(CheckBudget.standard());
+    return new Judgement(Labeller.of(judge).label(judged.results()), judged.stages());
   }
 
   private void seal(Judgement judgement) {

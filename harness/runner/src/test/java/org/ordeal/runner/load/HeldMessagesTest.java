@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.findings.Traces;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.LogFacts;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.store.LogFiles;
 
 class HeldMessagesTest {
 
@@ -45,7 +47,8 @@ class HeldMessagesTest {
         2027-01-04 10:51:07 ERROR PopReviveService_1 - revive error, msg is %RETRY%g_t ordeal:1#1:x
         2027-01-04 10:51:08 INFO PopReviveService_1 - revived %RETRY%g_t ordeal:1#2:x
         """);
-    Set<String> dropped = Set.copyOf(Traces.dropped(node).toList());
+    LogFacts apache = SystemTraits.apache("Apache", "").logFacts();
+    Set<String> dropped = apache.droppedMessages(new LogFiles(node).find(apache.dropsMessage()));
     List<String> awaited = List.of("1#1", "1#2");
 
     assertThat(HeldMessages.mayCome(awaited, dropped, Duration.ofSeconds(19))).isEqualTo(2);

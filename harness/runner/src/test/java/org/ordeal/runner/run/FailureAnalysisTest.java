@@ -11,6 +11,7 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.load.ClientLaunch;
 import org.ordeal.runner.nemesis.NemesisJournal;
@@ -66,7 +67,11 @@ class FailureAnalysisTest {
             new NemesisJournal(directory.resolve(used + ".jsonl"), System::nanoTime)) {
       ((FakeNode) cluster.node("n0")).lastWords = lastWords;
       cluster.node("n0").kill();
-      return new FailureAnalysis(cluster, journal, new HostDisk(() -> room(used)))
+      return new FailureAnalysis(
+              cluster,
+              journal,
+              new HostDisk(() -> room(used)),
+              SystemTraits.apache("Apache", "").logFacts())
           .of(List.of("n0"));
     }
   }

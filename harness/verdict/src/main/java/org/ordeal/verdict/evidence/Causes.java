@@ -8,13 +8,12 @@ import static org.ordeal.history.AnomalyKind.NEVER_ASKED;
 import static org.ordeal.history.AnomalyKind.NEVER_DELIVERED;
 import static org.ordeal.history.AnomalyKind.RESURRECTED;
 import static org.ordeal.history.AnomalyKind.VANISHED;
+import static org.ordeal.history.Incident.count;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,10 +27,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.findings.Recognizer;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Incident.Aspect;
@@ -41,17 +40,23 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.typed.History;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.evidence.Accounts.Violation;
 
 /**
  * Groups the anomalies of failed checks into failures, a sentence each. Missing messages are
  * grouped by the fault that took them, together with what follows from the loss, such as an offset
- * that is given out again. Other anomalies are grouped by kind and by known defect. For one thread.
+ * that is given out again. Other anomalies are grouped by kind and by the code that has failed. For
+ * one thread.
  */
 public final class Causes {
 
-  /** These need their own cause: a known loss must not explain all else that its fault took. */
+  /** These need their own cause: a loss must not explain all else that its fault took. */
   private static final Set<AnomalyKind> OWN_LOSSES =
       Set.of(NEVER_DELIVERED, COMMITTED_MISSING, NEVER_ASKED, VANISHED, RESURRECTED);
 
@@ -64,18 +69,38 @@ public final class Causes {
 
   private static final Pattern EXCEPTION = Pattern.compile("\\b\\w+(Exception|Error)\\b");
 
-  private final Recognizer run;
+  /** The facts that set anomalies of one kind apart, since other code of a broker has failed. */
+  private record FailedCode(
+      @Nullable DeliveryStage stage, @Nullable DamageKind damage, boolean syncFailed) {
+    static FailedCode of(Anomaly anomaly) {
+      AnomalyDetails details = anomaly.details();
+      boolean syncFailed =
+          anomaly.kind() == AnomalyKind.NOT_DURABLE
+              && details.observed() == ObservedState.SYNC_FAILED;
+      return new FailedCode(details.stage(), details.damage(), syncFailed);
+    }
+  }
+
+  private final RunInfo info;
+  private final RunEvidence run;
   private final Blame blame;
   private final List<Violation> violations;
 
   /**
    * Prepares the analysis of a run.
    *
+   * @param proofs one for each fault; their verdicts are not read
    * @param violations its obligations that did not hold
    */
-  public Causes(History history, Recognizer run, List<Violation> violations) {
+  public Causes(
+      RunInfo info,
+      RunEvidence run,
+      History history,
+      List<FaultProof> proofs,
+      List<Violation> violations) {
+    this.info = info;
     this.run = run;
-    this.blame = new Blame(history, run.faults(), run.proofs());
+    this.blame = new Blame(history, run.faults(), proofs);
     this.violations = violations;
   }
 
@@ -180,7 +205,7 @@ public final class Causes {
 
   /** Divides the incidents of one kind by their causes, each part in order of time. */
   private Collection<List<Incident>> byCause(AnomalyKind kind, List<Incident> incidents) {
-    // What one event took from a log has one cause: no part of it is a known defect by itself.
+    // What one event took from a log has one cause.
     boolean ofLog = Blame.MISSING.contains(kind) || kind == AnomalyKind.GONE_AFTER_RESTART;
     Map<Object, List<Incident>> parts = new LinkedHashMap<>();
     boolean needsNoFault = incidents.stream().anyMatch(one -> one.fault() == null);
@@ -193,29 +218,10 @@ public final class Causes {
         Object cause = fault == null ? "" : List.of(fault.startNanos(), explained);
         parts.computeIfAbsent(cause, _ -> new ArrayList<>()).add(one);
       } else {
-        var known = run.match(one).orElse(Map.entry("", one));
-        parts.computeIfAbsent(known.getKey(), _ -> new ArrayList<>()).add(known.getValue());
+        parts.computeIfAbsent(FailedCode.of(one.anomaly()), _ -> new ArrayList<>()).add(one);
       }
     }
     return parts.values();
-  }
-
-  /**
-   * Counts what was affected: several checks and replicas may show the same message. Damage to
-   * stores names no message, so it counts once for each damaged copy.
-   */
-  private static long count(List<Incident> incidents) {
-    Set<List<?>> messages = new HashSet<>();
-    Map<String, Long> others = new HashMap<>();
-    for (Incident one : incidents) {
-      AnomalyDetails details = one.anomaly().details();
-      if (details.message() == null) {
-        others.merge(one.check(), details.occurrences(), Long::sum);
-      } else {
-        messages.add(Arrays.asList(details.sentMessage(), details.group()));
-      }
-    }
-    return messages.size() + others.values().stream().reduce(0L, Math::max);
   }
 
   /**
@@ -363,7 +369,7 @@ public final class Causes {
 
   /** An audit knows only the faults of which it was told. */
   private String noFault() {
-    return run.info().audit() == null ? "no fault" : "no known fault";
+    return info.audit() == null ? "no fault" : "no known fault";
   }
 
   /** Returns words with a full stop at their end. */

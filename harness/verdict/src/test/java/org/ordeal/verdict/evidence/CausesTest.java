@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.availability.HistorySketch;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.findings.Recognizer;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -277,9 +276,7 @@ class CausesTest {
   static Causes causes(History history, List<FaultRecord> faults) {
     var proofs = new Proofs(faults, FaultTimeline.of(history), 1, true).unjudged();
     var info = SampleRuns.info(RunSpec.of("durability"), new Guarantee(true, "It keeps."));
-    var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of(), Map.of(), Map.of());
-    return new Causes(
-        history, Recognizer.of(info, faults, proofs, nodes, FaultTimeline.of(history)), List.of());
+    return new Causes(info, RunEvidence.of(faults, List.of()), history, proofs, List.of());
   }
 
   private static String firstPart(Failure failure) {
