@@ -348,9 +348,16 @@ public final class LivenessCheck {
    * Returns whether a broker came back, answered for every queue, and ends one before the others.
    */
   public boolean isUpAndBehind(String node) {
+    return !stayedDown.contains(node) && answersShort(node);
+  }
+
+  /**
+   * Returns whether a broker answered the final read of every queue, and ends one before the
+   * others, even if it had missed the time for its recovery.
+   */
+  public boolean answersShort(String node) {
     Collection<ScanEndOp> ends = finalReads.getOrDefault(node, Map.of()).values();
-    return !stayedDown.contains(node)
-        && ends.stream().anyMatch(ScanEndOp::endsShort)
+    return ends.stream().anyMatch(ScanEndOp::endsShort)
         && ends.stream().allMatch(end -> end.ok() || end.endsShort());
   }
 
