@@ -192,7 +192,8 @@ public record Judge(
             : given;
     // A program's operations must not stand in for those that Ordeal's own load lacks.
     History own = History.of(source).only(op -> !WireHistory.has(op.invocation()));
-    ExposureCheck exposure = ExposureCheck.of(info, evidence, own, run);
+    RunEvidence seen = info.audit() == null ? JournalFaults.restore(evidence, own) : evidence;
+    ExposureCheck exposure = ExposureCheck.of(info, seen, own, run);
     History history = exposure.whole().with(exposure.copies());
     List<CheckResult> found = new ArrayList<>();
     for (String name : checks.names()) {
@@ -203,7 +204,7 @@ public record Judge(
     }
     exposure.result().ifPresent(found::add);
     Optional.ofNullable(run).flatMap(RunDirectory::readStores).ifPresent(found::add);
-    List<RoundSpan> rounds = RoundSpan.of(evidence);
+    List<RoundSpan> rounds = RoundSpan.of(seen);
     Path program = run == null ? Path.of("") : run.file(QueueReading.DIRECTORY);
     var ofProgram =
         IntStream.range(0, info.spec().load().program() == null ? 0 : rounds.size())
