@@ -68,6 +68,7 @@ nav:
   - Developers:
       - developers/architecture.md
       - developers/judge.md
+      - developers/gate.md
       - developers/disk-model.md
       - developers/reference-broker.md
       - developers/adding.md

@@ -4,24 +4,21 @@ import org.ordeal.history.text.Labeled;
 
 /** The answer of {@link BuildComparison} on one symptom. */
 public enum Attribution implements Labeled {
-  /** The candidate shows it clearly more often than the baseline. */
+  /** The candidate shows it again and again where the baseline does not. */
   REGRESSION,
-  /** The candidate shows it clearly more often with a large amount. */
+  /** Both builds show it, and the candidate again and again clearly larger. */
   LARGER,
-  /**
-   * No kind of try decides, but in all kinds together the candidate shows it clearly more often.
-   */
-  SPREAD,
-
-  /** The candidate fails again and again on an input that the baseline passes. */
+  /** The candidate fails again and again on a crash image that the baseline passes. */
   ON_SAME_INPUT,
+  /** A loss that did not recur, and the like of which the baseline has never had. */
+  NEW_LOSS,
   NEEDS_TRIALS,
-  /** Only the candidate has shown it, and too seldom to tell the builds apart. */
+  /** The baseline has not shown it like this, and further tries did not confirm a regression. */
   TOO_RARE,
-  /** The baseline shows it about as often, and about as large. */
+  /** The baseline shows it too, and about as large. */
   INHERITED;
 
   public boolean isWorse() {
-    return this == REGRESSION || this == LARGER || this == SPREAD || this == ON_SAME_INPUT;
+    return compareTo(NEEDS_TRIALS) < 0;
   }
 }

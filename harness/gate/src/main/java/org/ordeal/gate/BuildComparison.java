@@ -1,199 +1,327 @@
 package org.ordeal.gate;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.statistics.distribution.BinomialDistribution;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.gate.GatePlan.BaselineSource;
+import org.ordeal.gate.Pair.Difference;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
-import org.ordeal.gate.TryResult.TryState;
+import org.ordeal.gate.TryRequest.Purpose;
 
 /**
- * The one comparison of two builds, for runs, crash images and conformance cases.
+ * The one comparison of two builds: for runs, crash images, conformance cases and the search. It
+ * attributes one symptom that the candidate has shown in one kind of try. Immutable.
  *
- * <p>It is Fisher's exact test, one-sided, repeated after each try. All symptoms of a gate share
- * one budget of false closings (Bonferroni). The repetition spends more than the nominal budget and
- * the exact test less, so the constants were chosen by simulation: see {@code BuildComparisonTest}.
- *
- * @param symptoms the number of different symptoms that the whole gate compares, or might have
- * @param repetition of the tries; those on real processes take minutes, so fewer are made
- * @param precedents see {@link #knowing}
+ * <p>Simulated tries are compared {@linkplain #byPairs by pairs}, and all others {@linkplain
+ * #byTurns by turns}. Both look for a regression in the earliest tries that show one, so no later
+ * try takes it back. {@code BuildComparisonTest} measures false closings and power.
  */
-public record BuildComparison(int symptoms, Repetition repetition, Samples precedents) {
+public final class BuildComparison {
 
-  /** Nominal probability that chance alone closes a gate. */
-  private static final double BUDGET = 0.03;
+  /** Level of the one-sided sign test. It is met at 7:0, 10:1 and 12:2. */
+  private static final double LEVEL = 0.01;
 
-  /** A difference that chance gives more often than this needs no further trial. */
-  private static final double UNREMARKABLE = 0.15;
+  /** A gate has about so many kinds. A longer search divides the level among as many. */
+  private static final int TRIALS_AT_FULL_LEVEL = 100;
 
-  /** A difference that chance gives less often than this stays undecided after the last try. */
-  private static final double SUSPICIOUS = 0.005;
+  /** Pairs that are made together, since a change between the builds costs a warm JVM. */
+  private static final int BATCH = 6;
 
-  /** A symptom is rare once the candidate shows it in only one of so many tries. */
-  private static final int RARE_ONE_IN = 6;
+  private static final int MAX_BATCHES = 5;
 
-  /** The same for tries that are not simulated. */
-  private static final int REAL_RARE_ONE_IN = 4;
+  /** Tries without a pair that show a regression, unless they are the first few in a row. */
+  private static final int SCATTERED_HITS = 7;
 
-  /** A symptom with a precedent is inherited after one hit in so many tries; one less if real. */
-  private static final int FAMILIAR_ONE_IN = 3;
+  /** Tries in which the baseline may show a loss, before the candidate's loss is new. */
+  private static final int SIMULATED_TRIES_FOR_A_LOSS = 40;
 
-  /** A symptom is common if the baseline shows it in at least one of so many tries. */
-  private static final int COMMON_ONE_IN = 3;
-
-  /** Simulated tries of the candidate, before a symptom that they all show can be chance. */
-  private static final int TRIES_FOR_A_RULE = 4;
-
-  /** A share of tries above this multiple of the baseline's gets more simulated tries. */
-  private static final int FREQUENT_FACTOR = 3;
-
-  static final int MAX_CANDIDATE_TRIES = 24;
-  static final int MAX_BASELINE_TRIES = 48;
-
-  /** An amount is large above this multiple of the baseline's median, and above the minimum. */
-  private static final int LARGE_FACTOR = 3;
-
-  private static final int MIN_LARGE = 5;
-
-  /** Makes a comparison that knows no precedent. */
-  public BuildComparison(int symptoms, Repetition repetition) {
-    this(symptoms, repetition, Samples.NONE);
-  }
+  private static final int REAL_TRIES_FOR_A_LOSS = 10;
 
   /**
-   * Returns the comparison for one symptom. One defect shows under many faults, and seldom under
-   * most. So a symptom that the baseline has under another fault needs fewer tries, until it
-   * recurs. The loss of a plain message gets all its tries.
+   * Further evidence on the baseline, from the rule of a symptom.
    *
-   * @param baseline its tries of all kinds
+   * @param tries the baseline's tries of other kinds, with the settings and faults of the rule
+   * @param simulated the kind that simulates the same row, if this kind is real; else null
    */
-  public BuildComparison knowing(Symptom symptom, String cluster, List<TryResult> baseline) {
-    List<Long> amounts =
-        baseline.stream()
-            .filter(one -> one.id().cluster().equals(cluster) && symptom.harm() != Harm.PLAIN_LOSS)
-            .filter(one -> one.state() == TryState.COMPLETE)
-            .flatMap(one -> one.occurrences().stream())
-            .filter(one -> one.symptom().under(symptom.fault()).equals(symptom))
-            .map(Occurrence::amount)
+  record RuleEvidence(List<TryResult> tries, @Nullable String simulated) {
+    static final RuleEvidence NONE = new RuleEvidence(List.of(), null);
+  }
+
+  /** The tries of both builds, and the means to get more of the baseline's. */
+  record Builds(BuildTries candidate, BuildTries baseline, BaselineSource source) {}
+
+  private final Builds builds;
+  private final TrialKind kind;
+  private final Symptom symptom;
+  private final RuleEvidence rule;
+  private final double level;
+
+  /** The tries of the kind that tell whether the symptom occurs. */
+  private final List<TryResult> own;
+
+  private final List<TryResult> earlier;
+
+  private BuildComparison(
+      Builds builds, TrialKind kind, Symptom symptom, RuleEvidence rule, double level) {
+    this.builds = builds;
+    this.kind = kind;
+    this.symptom = symptom;
+    this.rule = rule;
+    this.level = level;
+    own = builds.candidate.of(kind.id()).stream().filter(made -> made.isSampleOf(symptom)).toList();
+    earlier = samplesOfBaseline(kind.id());
+  }
+
+  static Comparison inGate(Builds builds, TrialKind kind, Symptom symptom, RuleEvidence rule) {
+    return new BuildComparison(builds, kind, symptom, rule, LEVEL).compare();
+  }
+
+  /**
+   * Compares a symptom of a drawn trial.
+   *
+   * @param trial its number in the search, from 0
+   */
+  public static Comparison inSearch(
+      TrialKind kind,
+      Symptom symptom,
+      List<TryResult> candidate,
+      List<TryResult> baseline,
+      int trial) {
+    Builds builds =
+        new Builds(
+            new BuildTries(BuildRole.CANDIDATE, candidate),
+            new BuildTries(BuildRole.BASELINE, baseline),
+            BaselineSource.RUNNABLE);
+    double level = LEVEL / (trial / TRIALS_AT_FULL_LEVEL + 1);
+    return new BuildComparison(builds, kind, symptom, RuleEvidence.NONE, level).compare();
+  }
+
+  private Comparison compare() {
+    Optional<SameInput> proof = sameInputs().filter(SameInput::isRegression).findFirst();
+    if (proof.isPresent()) {
+      return new Comparison(
+          Attribution.ON_SAME_INPUT, proof.get().candidate(), proof.get().baseline(), List.of());
+    }
+    return kind.repetition() == Repetition.EXACT && builds.source == BaselineSource.RUNNABLE
+        ? byPairs()
+        : byTurns();
+  }
+
+  /**
+   * Gives the baseline each seed with which the candidate has the symptom. From the first pair that
+   * leaves it unexplained, batches of further pairs follow while the candidate's lead is at least
+   * the number of the batch.
+   */
+  private Comparison byPairs() {
+    List<Pair> pairs =
+        builds.candidate.bySeed(kind.id(), symptom).stream()
+            .map(made -> new Pair(symptom, made, builds.baseline.partnerOf(made)))
+            .dropWhile(pair -> !pair.isUnexplained())
             .toList();
-    return new BuildComparison(symptoms, repetition, new Samples(amounts));
-  }
-
-  /** Returns the comparison with further precedents. */
-  BuildComparison knowing(Samples further) {
-    return new BuildComparison(symptoms, repetition, precedents.plus(further));
-  }
-
-  /** Returns whether the candidate has shown a symptom once, and no larger than its precedents. */
-  boolean isFamiliar(Samples candidate) {
-    return candidate.hits() == 1 && covers(precedents, candidate);
-  }
-
-  /** Attributes a symptom that the candidate has shown. */
-  public Attribution attribute(Samples candidate, Samples baseline) {
-    if (baseline.hits() == 0 && isFamiliar(candidate)) {
-      int oneIn = isSimulated() ? FAMILIAR_ONE_IN : FAMILIAR_ONE_IN - 1;
-      return candidate.size() >= oneIn ? Attribution.INHERITED : Attribution.NEEDS_TRIALS;
+    if (pairs.isEmpty()) {
+      return answer(Attribution.INHERITED);
     }
-    Attribution byFrequency = byFrequency(candidate, baseline);
-    if (byFrequency == Attribution.REGRESSION || baseline.hits() == 0) {
-      return byFrequency;
+    if (pairs.getFirst().difference() == Difference.PENDING) {
+      return asking(partners(pairs));
     }
-    double large = large(baseline);
-    if (candidate.above(large).hits() == 0) {
-      return byFrequency;
+    if (failsSignTest(pairs)) {
+      return regression();
     }
-    return switch (byFrequency(candidate.above(large), baseline.above(large))) {
-      case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Attribution.LARGER;
-      case NEEDS_TRIALS -> Attribution.NEEDS_TRIALS;
-      // The baseline never failed so badly, so the row must not say that it fails alike.
-      case TOO_RARE -> byFrequency == Attribution.INHERITED ? Attribution.TOO_RARE : byFrequency;
-      case INHERITED -> byFrequency;
-    };
-  }
-
-  /** Returns whether some tries show a symptom, and no other try shows it clearly larger. */
-  private static boolean covers(Samples some, Samples others) {
-    return some.hits() > 0 && others.above(large(some)).hits() == 0;
-  }
-
-  private static double large(Samples baseline) {
-    return Math.max(MIN_LARGE, LARGE_FACTOR * baseline.median());
-  }
-
-  private Attribution byFrequency(Samples candidate, Samples baseline) {
-    List<SamplePair> both = List.of(new SamplePair(candidate, baseline));
-    if (isClearlyMoreFrequent(both)) {
-      return Attribution.REGRESSION;
+    for (int batch = 1; batch <= MAX_BATCHES; batch++) {
+      int size = 1 + batch * BATCH;
+      if (pairs.size() < size) {
+        return asking(builds.candidate.request(kind.id(), size - pairs.size(), Purpose.COMPARISON));
+      }
+      List<Pair> made = pairs.subList(0, size);
+      if (!partners(made).isEmpty()) {
+        return asking(partners(made));
+      }
+      if (count(made, Difference.WORSE) - count(made, Difference.BETTER) <= batch) {
+        break;
+      }
     }
-    if (baseline.hits() > 0
-        && SamplePair.chance(both) > UNREMARKABLE
-        && !mayHaveBecomeTheRule(candidate, baseline)
-        && !mayHaveBecomeFrequent(candidate, baseline)) {
-      return Attribution.INHERITED;
+    boolean untested = 2 * count(pairs, Difference.UNTESTED) > pairs.size() && !isInherited();
+    return untested || !partners(pairs).isEmpty() ? asking(partners(pairs)) : unconfirmed();
+  }
+
+  /** Returns whether the first pairs that differ are too one-sided for chance. */
+  private boolean failsSignTest(List<Pair> pairs) {
+    int worse = 0;
+    int differing = 0;
+    for (Pair pair : pairs) {
+      Difference difference = pair.difference();
+      if (difference == Difference.PENDING) {
+        break;
+      }
+      worse += difference == Difference.WORSE ? 1 : 0;
+      differing += difference == Difference.WORSE || difference == Difference.BETTER ? 1 : 0;
+      if (BinomialDistribution.of(differing, 0.5).survivalProbability(worse - 1) < level) {
+        return true;
+      }
     }
-    int oneIn = isSimulated() ? RARE_ONE_IN : REAL_RARE_ONE_IN;
-    boolean rare = candidate.size() >= oneIn * candidate.hits();
-    boolean exhausted =
-        rare || (candidate.size() >= MAX_CANDIDATE_TRIES && SamplePair.chance(both) > SUSPICIOUS);
-    if (!exhausted || baseline.size() < wantedOfBaseline(candidate)) {
-      return Attribution.NEEDS_TRIALS;
-    }
-    return baseline.hits() > 0 ? Attribution.INHERITED : Attribution.TOO_RARE;
+    return false;
   }
 
-  /** Returns whether both builds have had all the tries that one symptom gets. */
-  public static boolean isSpent(Samples candidate, Samples baseline) {
-    return candidate.size() >= MAX_CANDIDATE_TRIES && baseline.size() >= MAX_BASELINE_TRIES;
+  /** Asks for the baseline's halves. Seeds without the symptom matter after two worse pairs. */
+  private List<TryRequest> partners(List<Pair> pairs) {
+    boolean all = count(pairs, Difference.WORSE) > 1;
+    return pairs.stream()
+        .filter(pair -> pair.baseline() == null && (all || pair.hasSymptom()))
+        .map(pair -> partner(pair.candidate()))
+        .toList();
   }
 
-  boolean isClearlyMoreFrequent(List<SamplePair> kinds) {
-    return SamplePair.chance(kinds) <= BUDGET / Math.max(1, symptoms);
+  private TryRequest partner(TryResult made) {
+    return new TryRequest(
+        BuildRole.BASELINE,
+        kind.id(),
+        Math.max(0, made.id().number()),
+        OptionalLong.of(made.id().seed()),
+        Purpose.COMPARISON);
   }
 
-  /** One hit in two tries is no surprise for a rare symptom, but is what a frequent one gives. */
-  private boolean mayHaveBecomeFrequent(Samples candidate, Samples baseline) {
-    return isSimulated()
-        && candidate.size() < RARE_ONE_IN
-        && (long) candidate.hits() * baseline.size()
-            > (long) FREQUENT_FACTOR * baseline.hits() * candidate.size();
-  }
-
-  /** One try of the candidate that lacks the symptom rules this out. */
-  private boolean mayHaveBecomeTheRule(Samples candidate, Samples baseline) {
-    if (candidate.hits() < candidate.size()) {
-      return false;
-    }
-    boolean few =
-        baseline.hits() < baseline.size()
-            ? candidate.size() < TRIES_FOR_A_RULE || baseline.size() < 2 * TRIES_FOR_A_RULE
-            : baseline.size() < Math.min(2, candidate.size());
-    return baseline.hits() * COMMON_ONE_IN < baseline.size()
-        || (few && isSimulated() && candidate.size() > 1);
+  private static long count(List<Pair> pairs, Difference difference) {
+    return pairs.stream().filter(pair -> pair.difference() == difference).count();
   }
 
   /**
-   * Returns the build that makes the next try of a symptom that needs trials. In the simulation the
-   * baseline begins: every answer but "inherited" needs its tries anyway, and each further try of
-   * the candidate may show another rare symptom.
+   * Lets the builds take turns until the baseline shows the symptom, the candidate lacks it, or the
+   * candidate has shown it a fixed number of times. Older tries of a baseline may be of a quieter
+   * machine, so only those after the candidate's first try can show a regression.
    */
-  public BuildRole nextTurn(Samples candidate, Samples baseline) {
-    if (baseline.size() > 0 && baseline.hits() == 0 && isFamiliar(candidate)) {
-      return BuildRole.CANDIDATE;
+  private Comparison byTurns() {
+    Instant since =
+        builds.source == BaselineSource.RUNNABLE ? own.getFirst().id().start() : Instant.MIN;
+    List<TryResult> beside =
+        earlier.stream().filter(made -> made.id().start().isAfter(since)).toList();
+    int turns = kind.repetition().turns;
+    int decisive =
+        IntStream.rangeClosed(1, own.size())
+            .filter(tries -> hits(tries, beside) >= (tries == turns ? turns : SCATTERED_HITS))
+            .findFirst()
+            .orElse(0);
+    if (decisive > 0 && beside.size() >= decisive) {
+      return regression();
     }
-    boolean begins = isSimulated() && baseline.hits() == 0 && baseline.size() < RARE_ONE_IN;
-    return begins || baseline.size() < wantedOfBaseline(candidate)
-        ? BuildRole.BASELINE
-        : BuildRole.CANDIDATE;
+    if (isInherited()) {
+      return answer(Attribution.INHERITED);
+    }
+    int hits = hits(own.size(), beside);
+    if (beside.size() < Math.max(decisive, hits)) {
+      return oneMore(BuildRole.BASELINE);
+    }
+    return hits == own.size() ? oneMore(BuildRole.CANDIDATE) : unconfirmed();
+  }
+
+  /** Counts those of the candidate's first tries that exceed as many tries of the baseline. */
+  private int hits(int tries, List<TryResult> baseline) {
+    long limit = Samples.of(baseline.stream().limit(tries).toList(), symptom).largest();
+    return (int)
+        own.stream()
+            .limit(tries)
+            .filter(made -> Samples.exceeds(made.amount(symptom), limit))
+            .count();
+  }
+
+  /** Decides a symptom that further tries have not confirmed. No loss is passed over. */
+  private Comparison unconfirmed() {
+    if (isInherited()) {
+      return answer(Attribution.INHERITED);
+    }
+    if (!symptom.isLoss() || baselineLosesAlike()) {
+      return answer(Attribution.TOO_RARE);
+    }
+    boolean exact = kind.repetition() == Repetition.EXACT;
+    String simulated = exact ? kind.id() : rule.simulated;
+    if (simulated != null) {
+      int lacking = SIMULATED_TRIES_FOR_A_LOSS - samplesOfBaseline(simulated).size();
+      List<TryRequest> next = request(BuildRole.BASELINE, simulated, Math.min(BATCH, lacking));
+      if (!next.isEmpty() || (exact && lacking > 0)) {
+        return asking(next);
+      }
+    }
+    return earlier.size() < REAL_TRIES_FOR_A_LOSS
+        ? oneMore(BuildRole.BASELINE)
+        : answer(Attribution.NEW_LOSS);
+  }
+
+  private boolean isInherited() {
+    return !Samples.exceeds(largest(), Samples.of(ofBaseline(), symptom).largest());
   }
 
   /**
-   * The baseline's tries serve later candidates too, so a symptom that recurs gets more of them.
+   * Explorations record different loads, and Apache's broker has rare defects that few of them
+   * reach. So a small loss also counts as the baseline's if that fails on the same crash image.
    */
-  private int wantedOfBaseline(Samples candidate) {
-    int ofSingleHit = isSimulated() ? candidate.size() : 1;
-    return Math.min(MAX_BASELINE_TRIES, candidate.hits() > 1 ? 2 * candidate.size() : ofSingleHit);
+  private boolean baselineLosesAlike() {
+    boolean onItsImages =
+        largest() <= Samples.SMALL
+            && sameInputs().filter(input -> input.baseline().hits() > 0).count()
+                >= Samples.of(own, symptom).hits();
+    return onItsImages
+        || ofBaseline().stream()
+            .flatMap(made -> made.occurrences().stream())
+            .filter(shown -> shown.symptom().losesLike(symptom))
+            .anyMatch(shown -> !Samples.exceeds(largest(), shown.amount()));
   }
 
-  private boolean isSimulated() {
-    return repetition == Repetition.EXACT;
+  private long largest() {
+    return Samples.of(own, symptom).largest();
+  }
+
+  private List<TryResult> ofBaseline() {
+    return Stream.concat(builds.baseline.of(kind.id()).stream(), rule.tries.stream()).toList();
+  }
+
+  private Stream<SameInput> sameInputs() {
+    return own.stream()
+        .flatMap(made -> made.occurrences().stream())
+        .filter(shown -> shown.symptom().equals(symptom))
+        .flatMap(shown -> Stream.ofNullable(shown.sameInput()));
+  }
+
+  private List<TryResult> samplesOfBaseline(String ofKind) {
+    TryResult witness =
+        own.stream().filter(made -> made.amount(symptom) > 0).findFirst().orElseThrow();
+    return builds.baseline.of(ofKind).stream()
+        .filter(made -> made.tests(symptom, witness))
+        .toList();
+  }
+
+  private Comparison oneMore(BuildRole role) {
+    return asking(request(role, kind.id(), 1));
+  }
+
+  /** Asks for no try of a build that cannot run, or whose tries mostly fail to test the symptom. */
+  private List<TryRequest> request(BuildRole role, String ofKind, int count) {
+    boolean ofCandidate = role == BuildRole.CANDIDATE;
+    BuildTries tries = ofCandidate ? builds.candidate : builds.baseline;
+    int samples = (ofCandidate ? own : samplesOfBaseline(ofKind)).size();
+    boolean possible =
+        kind.repetition() != Repetition.IMPOSSIBLE
+            && (ofCandidate || builds.source == BaselineSource.RUNNABLE)
+            && tries.used(ofKind) < 2L * samples + BuildTries.SPARE_TRIES;
+    return possible ? tries.request(ofKind, count, Purpose.COMPARISON) : List.of();
+  }
+
+  private Comparison regression() {
+    boolean shared = 2 * Samples.of(earlier, symptom).hits() > Samples.of(own, symptom).hits();
+    return answer(shared ? Attribution.LARGER : Attribution.REGRESSION);
+  }
+
+  private Comparison asking(List<TryRequest> next) {
+    return new Comparison(
+        Attribution.NEEDS_TRIALS, Samples.of(own, symptom), Samples.of(earlier, symptom), next);
+  }
+
+  private Comparison answer(Attribution attribution) {
+    return new Comparison(
+        attribution, Samples.of(own, symptom), Samples.of(earlier, symptom), List.of());
   }
 }

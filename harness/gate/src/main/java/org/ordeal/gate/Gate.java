@@ -9,12 +9,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.gate.Experiment.Inquiry;
+import org.ordeal.gate.BuildComparison.Builds;
+import org.ordeal.gate.BuildComparison.RuleEvidence;
 import org.ordeal.gate.GateDecision.DecidedRow;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.TrialKind.Repetition;
@@ -44,10 +45,13 @@ public final class Gate {
   /** Each symptom that counts, with the first try that shows it. */
   private final Map<KindSymptom, TryResult> witnesses = new LinkedHashMap<>();
 
-  private final Experiment experiment;
+  /** A symptom in the tries of one kind, as one rule compares it. */
+  private record RuleSymptom(String rule, KindSymptom shown) {}
 
-  /** By rule, in the order of the plan. */
-  private final Map<String, List<Inquiry>> comparisons = new LinkedHashMap<>();
+  private final Map<RuleSymptom, Comparison> comparisons = new HashMap<>();
+
+  /** The missing tries by rule, in the order of the plan. */
+  private final Map<String, List<TryRequest>> missing = new LinkedHashMap<>();
 
   private Gate(GatePlan plan, List<TryResult> candidateTries, List<TryResult> baselineTries) {
     this.plan = plan;
@@ -59,14 +63,6 @@ public final class Gate {
           .filter(this::counts)
           .forEach(symptom -> witnesses.putIfAbsent(symptom, one));
     }
-    // A table of acknowledgements has dozens of cells, which chance hardly moves.
-    long symptoms =
-        Stream.concat(witnesses.keySet().stream(), recurringOnBaseline())
-            .distinct()
-            .filter(one -> one.symptom.harm() != Harm.BEHAVIOUR && !recursAlone(one))
-            .count();
-    experiment =
-        new Experiment(plan, candidate, baseline, Math.toIntExact(symptoms), this::isAccepted);
   }
 
   /**
@@ -79,50 +75,14 @@ public final class Gate {
     return new Gate(plan, candidate, baseline).decide();
   }
 
-  /**
-   * Returns the symptoms that the baseline has shown twice in a kind that the candidate has tried.
-   * Chance could have picked any of them for a comparison, so they share the budget too.
-   */
-  private Stream<KindSymptom> recurringOnBaseline() {
-    Set<KindSymptom> seen = new HashSet<>();
-    List<KindSymptom> again = new ArrayList<>();
-    for (String kind : candidate.kinds()) {
-      for (TryResult one : baseline.of(kind)) {
-        for (Symptom symptom :
-            one.occurrences().stream().map(Occurrence::symptom).collect(toSet())) {
-          if (!seen.add(new KindSymptom(kind, symptom))) {
-            again.add(new KindSymptom(kind, symptom));
-          }
-        }
-      }
-    }
-    return again.stream().distinct().filter(this::counts);
-  }
-
-  /** Returns whether a shorter kind shows the symptom too: that is no further symptom. */
-  private boolean recursAlone(KindSymptom shown) {
-    String shorter = plan.kind(shown.kind).shorter().get(shown.symptom.fault());
-    return shorter != null && witnesses.containsKey(new KindSymptom(shorter, shown.symptom));
-  }
-
-  private boolean isAccepted(String kind, Symptom symptom) {
-    return plan.demands().stream()
-        .filter(demand -> demand.kinds().contains(kind))
-        .anyMatch(
-            demand ->
-                plan.acceptances().stream()
-                    .anyMatch(one -> one.isAbout(demand.rule(), symptom) && accepts(one, symptom)));
-  }
-
-  private boolean accepts(Acceptance acceptance, Symptom symptom) {
-    return acceptance.covers(symptom) && !plan.today().isAfter(acceptance.until());
-  }
-
   private boolean counts(KindSymptom shown) {
     return switch (shown.symptom.harm()) {
       case PLAIN_LOSS, VIOLATION, GAP -> true;
       case PERMITTED_LOSS, RISK ->
-          plan.demands().stream().anyMatch(one -> one.keepsMessages() && owns(one, shown));
+          plan.demands().stream()
+              .filter(demand -> demand.keepsMessages() && demand.kinds().contains(shown.kind))
+              .anyMatch(
+                  demand -> owns(demand, shown) || shown.symptom.fault().equals(Symptom.NO_FAULT));
       case BEHAVIOUR -> plan.baseline() != BaselineSource.NONE;
     };
   }
@@ -132,38 +92,31 @@ public final class Gate {
   }
 
   private GateDecision decide() {
+    List<Demand> demands = Stream.concat(plan.demands().stream(), unplannedRows()).toList();
+    demands.forEach(demand -> missingOf(demand).addAll(ofPolicy(demand).toList()));
+    demands.forEach(this::compare);
     List<DecidedRow> rows = new ArrayList<>();
-    Map<String, List<TryRequest>> byRule = new LinkedHashMap<>();
     Map<String, List<TryRequest>> firstTrials = new HashMap<>();
-    for (Demand demand : Stream.concat(plan.demands().stream(), unplannedRows()).toList()) {
+    for (Demand demand : demands) {
       DecidedRow row = row(demand);
-      boolean asked = !demand.quotas().isEmpty();
-      if (asked || !row.findings().isEmpty()) {
+      if (!demand.quotas().isEmpty() || !row.findings().isEmpty()) {
         rows.add(row);
       }
-      List<TryRequest> missing =
-          demand.quotas().stream().flatMap(quota -> requests(demand, quota)).toList();
-      byRule.computeIfAbsent(demand.rule(), _ -> new ArrayList<>()).addAll(missing);
       if (row.standing() == Standing.NOT_RUN) {
-        missing.stream()
+        ofPolicy(demand)
             .limit(1)
             .forEach(firstTrials.computeIfAbsent(demand.rule(), _ -> new ArrayList<>())::add);
       }
     }
     List<TryRequest> requests = new ArrayList<>();
-    byRule.forEach(
-        (rule, missing) -> {
-          comparisons.getOrDefault(rule, List.of()).stream()
-              .filter(one -> !one.next().isEmpty())
-              .sorted(Comparator.comparingDouble(Inquiry::rank))
-              .forEach(one -> missing.addAll(one.next()));
-          // A simulated try gives its answer in seconds.
-          missing.sort(Comparator.comparing(one -> plan.kind(one.kind()).repetition()));
-          requests.addAll(missing);
-        });
+    for (List<TryRequest> ofRule : missing.values()) {
+      // A simulated try gives its answer in seconds.
+      ofRule.sort(Comparator.comparing(wanted -> plan.kind(wanted.kind()).repetition()));
+      requests.addAll(ofRule);
+    }
     requests.addAll(replays());
     List<TryResult> damaged =
-        candidate.all().stream().filter(one -> one.state() == TryState.DAMAGED).toList();
+        candidate.all().stream().filter(made -> made.state() == TryState.DAMAGED).toList();
     List<String> failedRules =
         rows.stream()
             .filter(row -> row.standing() == Standing.BROKEN)
@@ -178,11 +131,81 @@ public final class Gate {
     return new GateDecision(rows, damaged, divergent(), distinct(requests), distinct(useful));
   }
 
+  /** Leaves out a request for a try that an earlier request makes for another purpose. */
   private static List<TryRequest> distinct(List<TryRequest> requests) {
-    Set<List<Object>> seen = new HashSet<>();
+    record TryKey(BuildRole build, String kind, int number) {}
+    Set<TryKey> seen = new HashSet<>();
     return requests.stream()
-        .filter(one -> seen.add(List.of(one.build(), one.kind(), one.number())))
+        .filter(wanted -> seen.add(new TryKey(wanted.build(), wanted.kind(), wanted.number())))
         .toList();
+  }
+
+  private List<TryRequest> missingOf(Demand demand) {
+    return missing.computeIfAbsent(demand.rule(), _ -> new ArrayList<>());
+  }
+
+  private Stream<TryRequest> ofPolicy(Demand demand) {
+    return demand.quotas().stream().flatMap(quota -> requests(demand, quota));
+  }
+
+  private Stream<KindSymptom> symptomsOf(Demand demand) {
+    return witnesses.keySet().stream()
+        .filter(shown -> owns(demand, shown))
+        .filter(
+            shown ->
+                demand.keepsMessages()
+                    || !Set.of(Harm.PERMITTED_LOSS, Harm.RISK).contains(shown.symptom.harm()));
+  }
+
+  /** Compares the symptoms of a row that the policy does not accept, and asks for their tries. */
+  private void compare(Demand demand) {
+    if (plan.baseline() == BaselineSource.NONE) {
+      return;
+    }
+    Builds builds = new Builds(candidate, baseline, plan.baseline());
+    for (KindSymptom shown : symptomsOf(demand).toList()) {
+      // Damaged evidence closes the gate, whatever the baseline does.
+      boolean trusted = Samples.of(candidate.of(shown.kind), shown.symptom).hits() > 0;
+      if (trusted && !plan.accepts(demand.rule(), shown.symptom)) {
+        Comparison comparison =
+            BuildComparison.inGate(
+                builds, plan.kind(shown.kind), shown.symptom, evidence(demand.rule(), shown));
+        comparisons.put(new RuleSymptom(demand.rule(), shown), comparison);
+        missingOf(demand).addAll(comparison.next());
+      }
+    }
+  }
+
+  /**
+   * Returns what the baseline has shown with the settings of a rule, and under no other faults than
+   * the rule's. Runs whose faults are no rows, such as drawn trials, have settings of their own.
+   */
+  private RuleEvidence evidence(String rule, KindSymptom shown) {
+    if (shown.symptom.fault().equals(Symptom.ANY_FAULT)) {
+      return RuleEvidence.NONE;
+    }
+    List<Demand> rows = plan.demands().stream().filter(row -> row.rule().equals(rule)).toList();
+    Set<String> kinds = rows.stream().flatMap(row -> row.kinds().stream()).collect(toSet());
+    kinds.remove(shown.kind);
+    Set<String> faults =
+        Stream.concat(rows.stream().map(Demand::fault), Stream.of(Symptom.ANY_FAULT))
+            .collect(toSet());
+    String cluster = Objects.requireNonNull(witnesses.get(shown)).id().cluster();
+    List<TryResult> tries =
+        baseline.of(kinds).stream()
+            .filter(made -> made.id().cluster().equals(cluster))
+            .filter(
+                made -> made.faults().stream().map(FaultTrials::fault).allMatch(faults::contains))
+            .toList();
+    String simulated =
+        rows.stream()
+            .filter(row -> owns(row, shown))
+            .flatMap(row -> row.quotas().stream())
+            .map(Quota::kind)
+            .filter(kind -> plan.kind(kind).repetition() == Repetition.EXACT)
+            .findFirst()
+            .orElse(null);
+    return new RuleEvidence(tries, simulated);
   }
 
   /** Returns a row for each symptom outside the planned rows, such as one that needs no fault. */
@@ -209,19 +232,12 @@ public final class Gate {
                     row.getKey().getLast(),
                     row.getValue(),
                     List.of(),
-                    false));
+                    true));
   }
 
   private DecidedRow row(Demand demand) {
-    List<Finding> findings = new ArrayList<>();
-    witnesses.forEach(
-        (shown, witness) -> {
-          Harm harm = shown.symptom.harm();
-          boolean permitted = harm == Harm.PERMITTED_LOSS || harm == Harm.RISK;
-          if (owns(demand, shown) && (demand.keepsMessages() || !permitted)) {
-            findings.add(finding(demand, shown, witness));
-          }
-        });
+    List<Finding> findings =
+        new ArrayList<>(symptomsOf(demand).map(shown -> finding(demand, shown)).toList());
     // Behaviour that the baseline shares is no news.
     findings.removeIf(
         one ->
@@ -255,19 +271,8 @@ public final class Gate {
         demand.rule(), demand.fault(), standing, tries, complete, neverPending, findings);
   }
 
-  /** Returns the simulated kind of a row. A row without quotas has only kinds with its symptoms. */
-  private @Nullable String simulatedKind(Demand demand) {
-    Stream<String> kinds =
-        demand.quotas().isEmpty()
-            ? demand.kinds().stream().sorted()
-            : demand.quotas().stream().map(Quota::kind);
-    return kinds
-        .filter(kind -> plan.kind(kind).repetition() == Repetition.EXACT)
-        .findFirst()
-        .orElse(null);
-  }
-
-  private Finding finding(Demand demand, KindSymptom shown, TryResult witness) {
+  private Finding finding(Demand demand, KindSymptom shown) {
+    TryResult witness = Objects.requireNonNull(witnesses.get(shown));
     String rule = demand.rule();
     Symptom symptom = shown.symptom;
     Occurrence first =
@@ -282,44 +287,48 @@ public final class Gate {
                 Comparator.comparing((Acceptance one) -> one.covers(symptom))
                     .thenComparing(Acceptance::until))
             .orElse(null);
-    boolean accepted = acceptance != null && accepts(acceptance, symptom);
-    Standing closing = symptom.harm().breaks() ? Standing.BROKEN : Standing.UNDECIDED;
-    if (accepted || plan.baseline() == BaselineSource.NONE) {
+    Comparison comparison = comparisons.get(new RuleSymptom(rule, shown));
+    if (comparison == null) {
+      Standing closing = symptom.harm().breaks() ? Standing.BROKEN : Standing.UNDECIDED;
+      Standing standing = plan.accepts(rule, symptom) ? Standing.ACCEPTED : closing;
       Samples own = Samples.of(candidate.of(shown.kind), symptom);
-      Standing standing = accepted ? Standing.ACCEPTED : closing;
       return new Finding(first, witness.id(), own, Samples.NONE, null, acceptance, standing);
     }
-    Inquiry inquiry = experiment.examine(shown.kind, symptom, simulatedKind(demand));
-    comparisons.computeIfAbsent(rule, _ -> new ArrayList<>()).add(inquiry);
+    // Any try of the rule may yet show that the baseline loses alike, and a failure must be final.
+    Attribution attribution =
+        comparison.attribution() == Attribution.NEW_LOSS && !missingOf(demand).isEmpty()
+            ? Attribution.NEEDS_TRIALS
+            : comparison.attribution();
     Standing standing =
-        switch (inquiry.attribution()) {
-          case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Standing.BROKEN;
+        switch (attribution) {
+          case REGRESSION, LARGER, ON_SAME_INPUT, NEW_LOSS -> Standing.BROKEN;
           case NEEDS_TRIALS -> Standing.UNDECIDED;
-          case TOO_RARE ->
-              experiment.isNewKindOfLoss(shown.kind, symptom) ? Standing.BROKEN : Standing.RARE;
+          case TOO_RARE -> Standing.RARE;
           case INHERITED -> Standing.INHERITED;
         };
     return new Finding(
         first,
         witness.id(),
-        inquiry.candidate(),
-        inquiry.baseline(),
-        inquiry.attribution(),
+        comparison.candidate(),
+        comparison.baseline(),
+        attribution,
         acceptance,
         standing);
   }
 
   /** Not every injection is a trial, but a rule that no try can meet must come to an end. */
   private Stream<TryRequest> requests(Demand demand, Quota quota) {
-    long missing = quota.missingTries(candidate.of(quota.counting()), demand.fault());
+    List<TryResult> counting = candidate.of(quota.counting());
+    long lacking = quota.missingTries(counting, demand.fault());
     long planned = quota.plannedTries();
     String shorter = plan.kind(quota.kind()).shorter().get(demand.fault());
     // The faults that a damaged cluster did not get, or got in vain, have clusters of their own.
     String kind =
         shorter != null && candidate.complete(quota.kind()) >= planned ? shorter : quota.kind();
-    long left = 2 * planned + 2 - candidate.used(kind);
+    long left =
+        2 * planned + 2 + quota.triesForMessages(counting, demand.fault()) - candidate.used(kind);
     Stream<TryRequest> own =
-        candidate.request(kind, Math.min(missing, left), Purpose.POLICY).stream();
+        candidate.request(kind, Math.min(lacking, left), Purpose.POLICY).stream();
     if (!quota.compared() || plan.baseline() != BaselineSource.RUNNABLE) {
       return own;
     }

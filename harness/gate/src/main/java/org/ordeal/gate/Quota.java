@@ -3,6 +3,7 @@ package org.ordeal.gate;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /**
  * Trials that a {@link Demand} needs, and the way to make them. Immutable.
@@ -50,6 +51,16 @@ public record Quota(
     return Math.max(
         Math.max(Math.ceilDiv(least.trials - count, trialsPerTry), least.tries - seeds),
         enoughAtStake ? 0 : 1);
+  }
+
+  /** Returns the number of tries that have added messages, for as long as messages are lacking. */
+  long triesForMessages(List<TryResult> tries, String fault) {
+    long[] messages =
+        tries.stream()
+            .mapToLong(made -> made.trialsOf(fault).mapToLong(FaultTrials::acknowledged).sum())
+            .filter(count -> count > 0)
+            .toArray();
+    return LongStream.of(messages).sum() < least.acknowledged ? messages.length : 0;
   }
 
   /** Returns the required features that had no work pending in any trial. */

@@ -9,8 +9,11 @@ package org.ordeal.gate;
  */
 public record SameInput(String baselineDigest, Samples candidate, Samples baseline) {
 
+  /** Failures of the candidate that chance hardly gives in a row. */
+  private static final int MIN_FAILURES = 5;
+
   /** Returns whether the candidate has always failed, and the baseline never. */
-  boolean isUnanimous() {
-    return candidate.hits() == candidate.size() && baseline.hits() == 0;
+  boolean isRegression() {
+    return candidate.hits() >= Math.max(MIN_FAILURES, candidate.size()) && baseline.hits() == 0;
   }
 }

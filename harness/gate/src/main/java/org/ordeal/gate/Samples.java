@@ -2,8 +2,6 @@ package org.ordeal.gate;
 
 import com.google.common.math.Quantiles;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The amounts of one symptom in the tries of one kind and build. Immutable.
@@ -13,6 +11,11 @@ import java.util.stream.Stream;
 public record Samples(List<Long> amounts) {
 
   static final Samples NONE = new Samples(List.of());
+
+  /** Amounts up to this one do not differ in size. */
+  static final long SMALL = 5;
+
+  private static final int LARGER_FACTOR = 3;
 
   public Samples {
     amounts = List.copyOf(amounts);
@@ -25,26 +28,6 @@ public record Samples(List<Long> amounts) {
             .filter(one -> one.isSampleOf(symptom))
             .map(one -> one.amount(symptom))
             .toList());
-  }
-
-  /**
-   * Returns the amounts in those tries of a baseline that tell whether it has a candidate's
-   * symptom. A try that ends early proves no absence, unless the candidate ends in the same way.
-   */
-  public static Samples ofBaseline(
-      List<TryResult> baseline, List<TryResult> candidate, Symptom symptom) {
-    boolean drawn = symptom.fault().equals(Symptom.ANY_FAULT);
-    return of(drawn ? comparable(baseline, candidate, symptom) : baseline, symptom);
-  }
-
-  /** Leaves out the drawn tries that break down unlike the candidate's, and lack its symptom. */
-  static List<TryResult> comparable(
-      List<TryResult> baseline, List<TryResult> candidate, Symptom symptom) {
-    Predicate<Symptom> shared =
-        end -> candidate.stream().allMatch(one -> one.amount(symptom) == 0 || one.amount(end) > 0);
-    return baseline.stream()
-        .filter(one -> one.breakdowns().allMatch(shared) || one.amount(symptom) > 0)
-        .toList();
   }
 
   public int size() {
@@ -63,12 +46,12 @@ public record Samples(List<Long> amounts) {
         : Quantiles.median().compute(amounts.stream().filter(amount -> amount > 0).toList());
   }
 
-  Samples plus(Samples others) {
-    return new Samples(Stream.concat(amounts.stream(), others.amounts.stream()).toList());
+  long largest() {
+    return amounts.stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  /** Returns the same tries, in which only an amount above a limit counts. */
-  Samples above(double limit) {
-    return new Samples(amounts.stream().map(amount -> amount > limit ? amount : 0).toList());
+  /** Returns whether an amount is clearly above another. Every amount is clearly above 0. */
+  static boolean exceeds(long amount, long other) {
+    return amount > (other == 0 ? 0 : Math.max(SMALL, LARGER_FACTOR * other));
   }
 }

@@ -1,6 +1,10 @@
 package org.ordeal.gate;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ordeal.history.AnomalyKind;
 
 /**
  * The facts by which two failures of one {@link TrialKind} are the same. Times, nodes, queues and
@@ -32,6 +36,45 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
   /** The detail of an outage of a cluster that has never served. */
   public static final String AT_START = "at the start";
 
+  /** The detail of an anomaly whose messages have other bytes than were sent. */
+  public static final String CHANGED = "changed";
+
+  /** The anomalies by which an acknowledged message, of any kind, reaches no consumer. */
+  private static final Set<String> LOSSES =
+      Stream.of(
+              AnomalyKind.LOST,
+              AnomalyKind.UNREADABLE,
+              AnomalyKind.GONE_AFTER_RESTART,
+              AnomalyKind.TORN_BATCH,
+              AnomalyKind.COMMITTED_MISSING,
+              AnomalyKind.NEVER_ASKED,
+              AnomalyKind.NEVER_DELIVERED,
+              AnomalyKind.SKIPPED)
+          .map(AnomalyKind::id)
+          .collect(Collectors.toUnmodifiableSet());
+
+  /** Returns whether an acknowledged message, of any kind, was lost or changed. */
+  boolean isLoss() {
+    return switch (harm) {
+      case PLAIN_LOSS -> true;
+      case VIOLATION, PERMITTED_LOSS ->
+          LOSSES.contains(anomaly) || List.of(detail.split(", ", -1)).contains(CHANGED);
+      case RISK, GAP, BEHAVIOUR -> false;
+    };
+  }
+
+  /**
+   * Returns whether it is a loss in the place of another, whatever the fault. Without a measured
+   * place, anomaly and feature must agree. The detail of a crash image is a cause, and may differ.
+   */
+  boolean losesLike(Symptom loss) {
+    return isLoss()
+        && place == loss.place
+        && (harm == Harm.PERMITTED_LOSS) == (loss.harm == Harm.PERMITTED_LOSS)
+        && (place != LossPlace.NONE
+            || (anomaly.equals(loss.anomaly) && (ofImages() || detail.equals(loss.detail))));
+  }
+
   /** Returns whether it has ended a drawn trial early, which then may hide any other symptom. */
   boolean isBreakdown() {
     return fault.equals(ANY_FAULT)
@@ -42,18 +85,5 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
   /** Returns whether an exploration has shown it, and not a cluster under load. */
   public boolean ofImages() {
     return fault.equals(CRASH_IMAGES);
-  }
-
-  /**
-   * Returns whether its trial tells what the trial of another symptom can lose. Crash images reach
-   * states that runs hardly meet, and a drawn trial has settings and faults that no rule has.
-   */
-  boolean standsFor(Symptom other) {
-    return ofImages() == other.ofImages()
-        && (!fault.equals(ANY_FAULT) || other.fault.equals(ANY_FAULT));
-  }
-
-  Symptom under(String other) {
-    return new Symptom(other, anomaly, detail, place, harm);
   }
 }

@@ -91,8 +91,17 @@ public record TryResult(
         .sum();
   }
 
-  Stream<Symptom> breakdowns() {
-    return occurrences.stream().map(Occurrence::symptom).filter(Symptom::isBreakdown);
+  /**
+   * Returns whether the try tells if its build has a symptom of another try. A try that breaks down
+   * proves no absence, unless the other try breaks down in the same way.
+   */
+  boolean tests(Symptom symptom, TryResult other) {
+    return amount(symptom) > 0
+        || (isSampleOf(symptom)
+            && occurrences.stream()
+                .map(Occurrence::symptom)
+                .filter(Symptom::isBreakdown)
+                .allMatch(end -> other.amount(end) > 0));
   }
 
   /** Returns whether the try tells if a symptom occurs. */

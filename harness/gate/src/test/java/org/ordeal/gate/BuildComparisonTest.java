@@ -1,338 +1,256 @@
 package org.ordeal.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.gate.FakeGate.FakeBuild;
-import org.ordeal.gate.TrialKind.Repetition;
+import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.gate.TryResult.TryState;
 
 /**
- * Measures false closings and power on made-up rates. docs/how-to/gate-rules.md quotes the output.
+ * Measures false closings and power on made-up builds, of whose pairs one in five comes apart.
+ * docs/developers/gate.md quotes the output.
  */
 class BuildComparisonTest {
 
   private static final int GATES = Integer.getInteger("ordeal.gates", 100);
-  private static final int KINDS = 10;
+  private static final int FAULTS = 12;
+  private static final long HUGE = 100_000;
+  private static final FakeBuild SOUND = (_, _) -> List.of();
 
-  /** Each kind has a defect that always shows, a common one, an occasional one and a rare one. */
-  private static final double[] RATES = {1, 0.5, 0.1, 0.02};
+  /** Loses about 40 messages under three faults, and has lesser symptoms under all. */
+  private static final FakeBuild FLAWED =
+      both(
+          under(0, 0.8, loss(LossPlace.ON_MINORITY, 40)),
+          under(1, 0.5, loss(LossPlace.ON_MINORITY, 40)),
+          under(3, 0.1, loss(LossPlace.ON_MINORITY, 40)),
+          under(2, 1, lesser("always")),
+          under(4, 0.5, lesser("often")),
+          everywhere(0.1, lesser("seldom")),
+          everywhere(0.02, lesser("rare")));
 
-  private static final Occurrence FAMILIAR = FakeGate.shown("familiar", Harm.VIOLATION, 1);
-
-  private static long noisy(double median, Random random) {
-    return Math.round(median * Math.exp(0.7 * random.nextGaussian()));
+  private static Function<Random, Occurrence> loss(LossPlace place, double median) {
+    return random ->
+        new Occurrence(
+            new Symptom("", "lost", "", place, Harm.PLAIN_LOSS),
+            Math.round(median * Math.exp(0.7 * random.nextGaussian())),
+            "");
   }
 
-  private static List<Occurrence> inherited(String kind, Random random) {
-    List<Occurrence> shown = new ArrayList<>();
-    for (double rate : RATES) {
-      if (random.nextDouble() < rate) {
-        shown.add(FakeGate.shown("rate " + rate, Harm.PLAIN_LOSS, noisy(40, random)));
-      }
-    }
-    if (kind.equals("kind 5")) {
-      shown.add(FAMILIAR);
-    }
-    return shown;
+  private static Function<Random, Occurrence> lesser(String anomaly) {
+    return _ -> FakeGate.shown(anomaly, Harm.VIOLATION, 1);
   }
 
-  private static double closedShare(String title, int storedTries, FakeBuild candidate) {
-    return closedShare(title, storedTries, Repetition.EXACT, candidate);
+  /** Takes one number, so that the symptoms after it do not depend on its outcome. */
+  private static FakeBuild everywhere(double rate, Function<Random, Occurrence> symptom) {
+    return (_, random) -> {
+      Random own = new Random(random.nextLong());
+      return own.nextDouble() < rate ? List.of(symptom.apply(own)) : List.of();
+    };
+  }
+
+  private static FakeBuild under(int fault, double rate, Function<Random, Occurrence> symptom) {
+    return (kind, random) ->
+        (FakeGate.fault(kind) == fault ? everywhere(rate, symptom) : SOUND).run(kind, random);
+  }
+
+  private static FakeBuild only(String runtime, FakeBuild build) {
+    return (kind, random) -> (kind.endsWith(runtime) ? build : SOUND).run(kind, random);
+  }
+
+  private static FakeBuild both(FakeBuild... builds) {
+    return (kind, random) ->
+        Stream.of(builds).flatMap(build -> build.run(kind, random).stream()).toList();
+  }
+
+  /** Returns gates with some clusters, each of which has a real try for three of its faults. */
+  private static Stream<FakeGate> gates(int clusters) {
+    return IntStream.range(0, GATES)
+        .mapToObj(
+            seed -> {
+              FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
+              IntStream.range(0, clusters).forEach(i -> gate.ruleWithFaults("r" + i, FAULTS, 3));
+              return gate;
+            });
   }
 
   private static double closedShare(
-      String title, int storedTries, Repetition repetition, FakeBuild candidate) {
+      String title, int clusters, int shards, FakeBuild newer, FakeBuild older) {
     int closed = 0;
     long tries = 0;
-    for (int seed = 0; seed < GATES; seed++) {
-      FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
-      IntStream.range(0, KINDS)
-          .forEach(i -> gate.rule("kind " + i, repetition, repetition == Repetition.EXACT ? 2 : 1));
-      gate.stored(BuildComparisonTest::inherited, storedTries);
-      closed += gate.play(candidate, BuildComparisonTest::inherited).open() ? 0 : 1;
-      tries += gate.candidate.size() + gate.baseline.size() - (long) KINDS * storedTries;
+    for (FakeGate gate : gates(clusters).toList()) {
+      closed += gate.playInShards(newer, older, shards).open() ? 0 : 1;
+      tries += gate.candidate.size() + gate.baseline.size();
     }
     System.out.printf(
-        "%s, %s, %d stored tries: %d of %d gates closed, after %d tries on average%n",
-        title, repetition, storedTries, closed, GATES, tries / GATES);
+        "%s; %d clusters, %d shards: %d of %d gates closed, after %d tries on average%n",
+        title, clusters, shards, closed, GATES, tries / GATES);
     return (double) closed / GATES;
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 20})
-  void shouldSeldomCloseForEqualBuildsWithFortyDefects(int storedTries) {
-    assertThat(closedShare("equal builds", storedTries, BuildComparisonTest::inherited))
-        .isLessThanOrEqualTo(0.05);
+  @ValueSource(ints = {1, 4})
+  void shouldSeldomCloseForEqualBuilds(int shards) {
+    assertThat(closedShare("equal builds", 3, shards, FLAWED, FLAWED)).isLessThanOrEqualTo(0.02);
   }
 
+  /** The rates are near those at which a loss closes most gates. */
   @ParameterizedTest
-  @ValueSource(ints = {0, 20})
-  void shouldSeldomCloseForEqualBuildsOnRealClusters(int storedTries) {
+  @CsvSource({"simulated, 0.015, 0.06", "real, 0.05, 0.15"})
+  void shouldBoundTheClosingsForARareLossThatBothBuildsHave(
+      String runtime, double rate, double bound) {
+    FakeBuild build = only(runtime, everywhere(rate, loss(LossPlace.ON_MINORITY, 40)));
+
     assertThat(
             closedShare(
-                "equal builds", storedTries, Repetition.TIMED, BuildComparisonTest::inherited))
-        .isLessThanOrEqualTo(0.05);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "EXACT, 1.0, 1.0",
-    "EXACT, 0.5, 0.6",
-    "EXACT, 0.25, 0.15",
-    "TIMED, 1.0, 1.0",
-    "TIMED, 0.5, 0.3"
-  })
-  void shouldFindANewSymptomAmongTheInheritedOnes(
-      Repetition repetition, double rate, double power) {
-    FakeBuild worse =
-        (kind, random) -> {
-          List<Occurrence> shown = inherited(kind, random);
-          if (kind.equals("kind 3") && random.nextDouble() < rate) {
-            shown.add(FakeGate.shown("new", Harm.VIOLATION, 1));
-          }
-          return shown;
-        };
-
-    assertThat(closedShare("a new symptom at the rate " + rate, 20, repetition, worse))
-        .isGreaterThanOrEqualTo(power);
-  }
-
-  /** Both builds have the symptom in the kind 5, and only the worse one in the kind 3. */
-  @ParameterizedTest
-  @CsvSource({"EXACT, 1.0, 1.0", "EXACT, 0.5, 0.5", "TIMED, 1.0, 1.0", "TIMED, 0.5, 0.15"})
-  void shouldFindASymptomThatTheBaselineHasInOtherTrials(
-      Repetition repetition, double rate, double power) {
-    FakeBuild worse =
-        (kind, random) -> {
-          List<Occurrence> shown = inherited(kind, random);
-          if (kind.equals("kind 3") && random.nextDouble() < rate) {
-            shown.add(FAMILIAR);
-          }
-          return shown;
-        };
-    assertThat(closedShare("a familiar symptom at the rate " + rate, 20, repetition, worse))
-        .isGreaterThanOrEqualTo(power);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "VIOLATION, dledger sync, 2, INHERITED",
-    "VIOLATION, dledger sync, 20, NEEDS_TRIALS",
-    "VIOLATION, single sync, 2, NEEDS_TRIALS",
-    "PLAIN_LOSS, dledger sync, 2, NEEDS_TRIALS"
-  })
-  void shouldTakeOnlyALikeSymptomOfALikeClusterAsAPrecedent(
-      Harm harm, String cluster, long amount, Attribution answer) {
-    Occurrence earlier = FakeGate.shown("skipped", harm, 1);
-    FakeGate gate =
-        new FakeGate(1).rule("other", Repetition.EXACT, 1).stored((_, _) -> List.of(earlier), 1);
-    BuildComparison comparison =
-        new BuildComparison(1, Repetition.EXACT)
-            .knowing(earlier.symptom().under("pause"), cluster, gate.baseline);
-    assertThat(comparison.attribute(new Samples(List.of(amount, 0L, 0L)), new Samples(List.of(0L))))
-        .isEqualTo(answer);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {0, 20})
-  void shouldFindAnInheritedLossThatIsTenTimesLarger(int storedTries) {
-    FakeBuild worse =
-        (kind, random) -> {
-          List<Occurrence> shown = inherited(kind, random);
-          if (kind.equals("kind 3")) {
-            shown.set(0, new Occurrence(shown.getFirst().symptom(), noisy(400, random), ""));
-          }
-          return shown;
-        };
-
-    assertThat(closedShare("ten times the loss", storedTries, worse)).isGreaterThanOrEqualTo(0.9);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, 0.3, 0.9", "20, 0.15, 0.75"})
-  void shouldAddUpANewSymptomThatIsRareUnderEachFault(int storedTries, double rate, double power) {
-    FakeBuild worse =
-        (kind, random) -> {
-          List<Occurrence> shown = inherited(kind, random);
-          if (random.nextDouble() < rate) {
-            shown.add(FakeGate.shown("new", Harm.VIOLATION, 1));
-          }
-          return shown;
-        };
-
-    assertThat(closedShare("a new symptom everywhere at the rate " + rate, storedTries, worse))
-        .isGreaterThanOrEqualTo(power);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, 0.8", "20, 0.95"})
-  void shouldFindAnOccasionalLossThatHasBecomeTheRule(int storedTries, double power) {
-    FakeBuild worse =
-        (kind, random) -> {
-          List<Occurrence> shown = inherited(kind, random);
-          if (kind.equals("kind 3")) {
-            Occurrence occasional = FakeGate.shown("rate 0.1", Harm.PLAIN_LOSS, noisy(40, random));
-            shown.removeIf(one -> one.symptom().equals(occasional.symptom()));
-            shown.add(occasional);
-          }
-          return shown;
-        };
-
-    assertThat(closedShare("a loss of one try in ten, in every try", storedTries, worse))
-        .isGreaterThanOrEqualTo(power);
+                "equal builds, a loss in %s of %s".formatted(rate, runtime), 1, 1, build, build))
+        .isLessThanOrEqualTo(bound);
   }
 
   @Test
-  void shouldSeldomCloseForASymptomOfABusyMachine() {
-    FakeBuild busy =
-        (_, random) ->
-            random.nextDouble() < 0.6
-                ? List.of(FakeGate.shown("not-serving", Harm.VIOLATION, 1))
-                : List.of();
-
+  void shouldSeldomCloseForEqualBuildsWhosePairsAllComeApart() {
     long closed =
-        IntStream.range(0, GATES)
-            .mapToObj(seed -> new FakeGate(new SplittableRandom(seed).nextLong()))
-            .map(gate -> gate.rule("real", Repetition.TIMED, 1).stored((_, _) -> List.of(), 20))
-            .filter(gate -> !gate.play(busy, busy).open())
+        gates(1)
+            .filter(
+                gate -> {
+                  gate.apart = 1;
+                  return !gate.play(FLAWED, FLAWED).open();
+                })
             .count();
 
-    System.out.printf("equal builds on a busy machine: %d of %d gates closed%n", closed, GATES);
+    System.out.printf("equal builds, all pairs apart: %d of %d gates closed%n", closed, GATES);
     assertThat(closed).isLessThanOrEqualTo(GATES / 10);
   }
 
-  @Test
-  void shouldSeldomCloseForAFirstLossThatBothBuildsHave() {
-    FakeBuild both =
-        (_, random) ->
-            random.nextDouble() < 0.015
-                ? List.of(FakeGate.shown("lost", Harm.PLAIN_LOSS, 1))
-                : List.of();
-    int closed = 0;
-    for (int seed = 0; seed < GATES; seed++) {
-      FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
-      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 2));
-      closed += gate.play(both, both).open() ? 0 : 1;
-    }
-
-    System.out.printf(
-        "equal builds whose only loss is rare: %d of %d gates closed%n", closed, GATES);
-    assertThat(closed).isLessThanOrEqualTo(GATES * 15 / 100);
-  }
-
-  /** The baseline is first tried only where the candidate has failed. */
   @ParameterizedTest
-  @ValueSource(ints = {0, 20})
-  void shouldSeldomCloseForOneFlakySymptomThatBothBuildsHaveUnderEachFault(int storedTries) {
-    FakeBuild both = (_, random) -> random.nextDouble() < 0.3 ? List.of(FAMILIAR) : List.of();
-    int closed = 0;
-    for (int seed = 0; seed < GATES; seed++) {
-      FakeGate gate = new FakeGate(new SplittableRandom(seed).nextLong());
-      IntStream.range(0, KINDS).forEach(i -> gate.rule("kind " + i, Repetition.EXACT, 1));
-      closed += gate.stored(both, storedTries).play(both, both).open() ? 0 : 1;
-    }
-    System.out.printf(
-        "equal builds with one flaky symptom, %d stored tries: %d of %d gates closed%n",
-        storedTries, closed, GATES);
-    assertThat(closed).isLessThanOrEqualTo(GATES * 6 / 100);
-  }
+  @CsvSource({
+    "simulated, 1.0, 1.0",
+    "simulated, 0.5, 0.7",
+    "simulated, 0.25, 0.25",
+    "real, 1.0, 1.0",
+    "real, 0.5, 0.03"
+  })
+  void shouldFindANewSymptomAmongTheInheritedOnes(String runtime, double rate, double power) {
+    FakeBuild worse = both(FLAWED, only(runtime, under(1, rate, lesser("new"))));
 
-  @Test
-  void shouldNotPoolKindsWithOtherRates() {
-    var common = new SamplePair(new Samples(List.of(1L, 1L)), new Samples(List.of(0L)));
-    var never =
-        new SamplePair(new Samples(List.of(0L, 0L)), new Samples(Collections.nCopies(200, 0L)));
-
-    assertThat(SamplePair.chance(List.of(common, never, common))).isCloseTo(1 / 9.0, within(1e-9));
-  }
-
-  @Test
-  void shouldNotCallARareSymptomInheritedWhileEveryTryShowsIt() {
-    BuildComparison comparison = new BuildComparison(1, Repetition.EXACT);
-    Samples rare = new Samples(List.of(0L, 0L, 0L, 0L, 1L));
-
-    assertThat(comparison.attribute(new Samples(List.of(1L)), rare))
-        .isEqualTo(Attribution.NEEDS_TRIALS);
-    assertThat(comparison.attribute(new Samples(List.of(1L, 0L)), rare))
-        .isEqualTo(Attribution.INHERITED);
-    assertThat(comparison.attribute(new Samples(List.of(1L, 0L)), hitting(2, 20)))
-        .isEqualTo(Attribution.NEEDS_TRIALS);
-  }
-
-  @Test
-  void shouldNotCallOneHugeLossInherited() {
     assertThat(
-            new BuildComparison(1, Repetition.EXACT)
-                .attribute(new Samples(List.of(5_000L, 0L, 0L, 0L, 0L, 0L)), hitting(1, 20)))
-        .isEqualTo(Attribution.TOO_RARE);
-  }
-
-  @Test
-  void shouldSometimesFindAnOccasionalLossThatShowsInEverySecondTry() {
-    FakeBuild worse =
-        (kind, random) -> {
-          List<Occurrence> shown = inherited(kind, random);
-          if (kind.equals("kind 3")
-              && shown.stream().noneMatch(one -> one.symptom().anomaly().equals("rate 0.1"))
-              && random.nextDouble() < 4 / 9.0) {
-            shown.add(FakeGate.shown("rate 0.1", Harm.PLAIN_LOSS, noisy(40, random)));
-          }
-          return shown;
-        };
-
-    assertThat(closedShare("one try in ten became five", 20, worse)).isGreaterThanOrEqualTo(0.3);
+            closedShare("a new symptom in %s of %s".formatted(rate, runtime), 1, 1, worse, FLAWED))
+        .isGreaterThanOrEqualTo(power);
   }
 
   @ParameterizedTest
-  @CsvSource({"12, 7, NEEDS_TRIALS", "6, 0, NEEDS_TRIALS", "9, 9, INHERITED"})
-  void shouldLeaveALargeDifferenceUndecidedAfterTheLastTry(
-      int own, int earlier, Attribution answer) {
-    Samples candidate = hitting(own, BuildComparison.MAX_CANDIDATE_TRIES);
-    Samples baseline = hitting(earlier, BuildComparison.MAX_BASELINE_TRIES);
+  @CsvSource({"1.0, 1.0", "0.5, 0.7", "0.25, 0.3"})
+  void shouldFindANewLossAmongTheInheritedOnes(double rate, double power) {
+    FakeBuild worse = both(FLAWED, under(5, rate, loss(LossPlace.ON_MAJORITY, 1)));
 
-    assertThat(new BuildComparison(100, Repetition.EXACT).attribute(candidate, baseline))
-        .isEqualTo(answer);
-    assertThat(BuildComparison.isSpent(candidate, baseline)).isTrue();
+    assertThat(closedShare("a new loss in " + rate, 1, 1, worse, FLAWED))
+        .isGreaterThanOrEqualTo(power);
   }
 
-  private static Samples hitting(int hits, int tries) {
-    return new Samples(IntStream.range(0, tries).mapToObj(i -> i < hits ? 1L : 0L).toList());
+  @ParameterizedTest
+  @CsvSource({"0, 0.8, 400, 0.9", "3, 1.0, 40, 0.9", "3, 0.5, 40, 0.6"})
+  void shouldFindAnInheritedLossThatHasGrown(int fault, double rate, int size, double power) {
+    FakeBuild worse = both(FLAWED, under(fault, rate, loss(LossPlace.ON_MINORITY, size)));
+
+    assertThat(closedShare("further losses of %d in %s".formatted(size, rate), 1, 1, worse, FLAWED))
+        .isGreaterThanOrEqualTo(power);
   }
 
+  /** Fault 0 has a real try, and the baseline loses 40 messages on a minority under it. */
+  @ParameterizedTest
+  @CsvSource({
+    "5, lost, '', ON_MAJORITY, PLAIN_LOSS",
+    "0, lost, '', ON_MINORITY, PLAIN_LOSS",
+    "2, committed-missing, transaction, ON_MAJORITY, VIOLATION",
+    "5, never-delivered, delay, NONE, VIOLATION",
+    "5, unexpected, 'delay, changed', NONE, VIOLATION"
+  })
+  void shouldNeverOpenAfterItHasSeenANewLoss(
+      int fault, String anomaly, String detail, LossPlace place, Harm harm) {
+    var lost = new Occurrence(new Symptom("", anomaly, detail, place, harm), HUGE, "");
+    FakeBuild worse = both(FLAWED, under(fault, 0.2, _ -> lost));
+    List<Boolean> opened = new ArrayList<>();
+
+    for (FakeGate gate : gates(1).limit(30).toList()) {
+      boolean open = gate.play(worse, FLAWED).open();
+      if (hasSeenAHugeLoss(gate)) {
+        opened.add(open || gate.play(worse, FLAWED, GateDecision::requests).open());
+      }
+    }
+
+    assertThat(opened).hasSizeGreaterThan(5).containsOnly(false);
+  }
+
+  private static boolean hasSeenAHugeLoss(FakeGate gate) {
+    return gate.candidate.stream()
+        .flatMap(made -> made.occurrences().stream())
+        .anyMatch(shown -> shown.amount() >= HUGE);
+  }
+
+  /** Many of these gates close by chance, which further tries could correct. */
   @Test
-  void shouldAddUpAnInheritedSymptomThatHasGrownUnderEachFault() {
-    FakeBuild worse =
-        (kind, random) -> {
-          List<Occurrence> shown = inherited(kind, random);
-          if (shown.stream().noneMatch(one -> one.symptom().anomaly().equals("rate 0.1"))
-              && random.nextDouble() < 1 / 3.0) {
-            shown.add(FakeGate.shown("rate 0.1", Harm.PLAIN_LOSS, noisy(40, random)));
-          }
-          return shown;
-        };
+  void shouldKeepAFailedRowFailedWhateverTheFurtherTriesShow() {
+    FakeBuild older =
+        both(everywhere(0.3, lesser("often")), everywhere(0.02, loss(LossPlace.ON_NO_DISK, 9)));
+    FakeBuild worse = both(older, everywhere(0.4, lesser("often")));
+    int failed = 0;
 
-    assertThat(closedShare("one try in ten became four, everywhere", 20, worse))
-        .isGreaterThanOrEqualTo(0.8);
+    for (FakeGate gate : gates(1).limit(20).toList()) {
+      List<String> before = failedRows(gate.play(worse, older));
+      failed += before.size();
+
+      assertThat(failedRows(gate.play(worse, older, GateDecision::requests))).containsAll(before);
+    }
+    assertThat(failed).isGreaterThan(5);
   }
 
-  @Test
-  void shouldTakeOneMessageMoreForNoise() {
-    Samples more = new Samples(List.of(406L));
-    Samples fewer = new Samples(List.of(405L));
+  private static List<String> failedRows(GateDecision decision) {
+    return decision.rows().stream()
+        .filter(row -> row.standing() == Standing.BROKEN)
+        .map(GateDecision.DecidedRow::fault)
+        .toList();
+  }
 
-    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(more, fewer))
-        .isEqualTo(Attribution.INHERITED);
-    assertThat(new BuildComparison(1, Repetition.EXACT).attribute(fewer, more))
-        .isEqualTo(Attribution.INHERITED);
+  /** The candidate loses once, under fault 1. A try of the baseline has lost as many before. */
+  @ParameterizedTest
+  @CsvSource({
+    "r 0 simulated, fault 0, dledger sync, ON_MINORITY, 40, RARE",
+    "r 0 simulated, fault 0, dledger sync, ON_MINORITY, 10, BROKEN",
+    "r 0 simulated, fault 0, dledger sync, ON_NO_DISK, 40, BROKEN",
+    "r 0 simulated, fault 0, single sync, ON_MINORITY, 40, BROKEN",
+    "r 0 simulated, disk-error, dledger sync, ON_MINORITY, 40, BROKEN",
+    "other 0 simulated, fault 0, dledger sync, ON_MINORITY, 40, BROKEN",
+    "of another policy, fault 0, dledger sync, ON_MINORITY, 40, BROKEN"
+  })
+  void shouldExcuseALossOnlyByALikeLossOfItsRule(
+      String kind, String fault, String cluster, LossPlace place, long size, Standing standing) {
+    FakeGate gate = new FakeGate(1).ruleWithFaults("r", 2, 0).ruleWithFaults("other", 1, 0);
+    Occurrence earlier =
+        new Occurrence(new Symptom(fault, "lost", "", place, Harm.PLAIN_LOSS), size, "");
+    gate.baseline.add(
+        new TryResult(
+            new TryId(kind, cluster, -1, 1, "1970-01-01T00:00:00Z", "old"),
+            TryState.COMPLETE,
+            "",
+            "",
+            List.of(FaultTrials.of(fault, 100, Optional.empty())),
+            List.of(earlier)));
+    var lost = new Symptom("", "lost", "", LossPlace.ON_MINORITY, Harm.PLAIN_LOSS);
+    gate.candidate.add(
+        gate.result(
+            "r 1 simulated", 0, 7, TryState.COMPLETE, List.of(new Occurrence(lost, 40, ""))));
+
+    assertThat(gate.play(SOUND, SOUND).rows().get(1).standing()).isEqualTo(standing);
   }
 }

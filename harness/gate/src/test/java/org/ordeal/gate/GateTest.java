@@ -4,18 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.gate.FakeGate.FakeBuild;
 import org.ordeal.gate.GateDecision.DecidedRow;
 import org.ordeal.gate.GatePlan.BaselineSource;
@@ -35,8 +34,9 @@ class GateTest {
 
   private static FakeBuild once(Harm harm) {
     AtomicInteger tries = new AtomicInteger();
-    return (kind, random) ->
-        (tries.getAndIncrement() == 0 ? always(harm, 1) : SOUND).run(kind, random);
+    String anomaly = harm == Harm.VIOLATION ? "duplicate" : "lost";
+    return (_, _) ->
+        tries.getAndIncrement() == 0 ? List.of(FakeGate.shown(anomaly, harm, 1)) : List.of();
   }
 
   private static Standing standing(GateDecision decision) {
@@ -74,9 +74,7 @@ class GateTest {
 
     assertThat(decision.open()).isTrue();
     assertThat(standing(decision)).isEqualTo(Standing.INHERITED);
-    assertThat(gate.baseline)
-        .singleElement()
-        .matches(one -> one.id().seed() == gate.candidate.getFirst().id().seed());
+    assertThat(gate.baseline).hasSize(1);
   }
 
   @ParameterizedTest
@@ -104,7 +102,7 @@ class GateTest {
 
     assertThat(decision.rows().getLast().standing()).isEqualTo(standing);
     assertThat(decision.open()).isFalse();
-    assertThat(drawn.baseline).hasSizeLessThan(10);
+    assertThat(drawn.baseline).hasSize(7);
   }
 
   @Test
@@ -172,32 +170,6 @@ class GateTest {
     assertThat(gate.play(LOSING, LOSING).open()).isEqualTo(open);
   }
 
-  @ParameterizedTest
-  @CsvSource({"crash-images, BROKEN", "partition, RARE"})
-  void shouldTakeNoLossOfCrashImagesAsALossOfTheCluster(String fault, Standing standing) {
-    Symptom lost = FakeGate.shown("lost", Harm.PLAIN_LOSS, 1).symptom().under(fault);
-    gate.kinds.put("other", new TrialKind("other", Repetition.TIMED, Map.of()));
-    gate.baseline.add(
-        gate.result("other", 0, 1, TryState.COMPLETE, List.of(new Occurrence(lost, 1, ""))));
-
-    assertThat(standing(gate.play(once(Harm.PLAIN_LOSS), SOUND))).isEqualTo(standing);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, INHERITED", "false, BROKEN"})
-  void shouldAddUpNoAcceptedFailureAgainstAnotherRow(boolean accept, Standing third) {
-    FakeGate wide = new FakeGate(1);
-    List.of("a", "b", "c").forEach(kind -> wide.rule(kind, Repetition.EXACT, 2));
-    for (String rule : accept ? List.of("a", "b") : List.<String>of()) {
-      wide.acceptances.add(new Acceptance(rule, "kill", "lost", "", "known", FakeGate.TODAY));
-    }
-    FakeBuild older = (kind, random) -> (kind.equals("c") ? LOSING : SOUND).run(kind, random);
-
-    GateDecision decision = wide.stored(older, 8).play(LOSING, older);
-
-    assertThat(decision.rows().getLast().standing()).isEqualTo(third);
-  }
-
   @Test
   void shouldNotCallASymptomRareBecauseItsFaultAloneLacksIt() {
     gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
@@ -231,92 +203,16 @@ class GateTest {
   }
 
   @Test
-  void shouldOpenForARareSymptomUnlessItIsTheFirstLossOfItsCluster() {
-    assertThat(standing(gate.play(once(Harm.VIOLATION), SOUND))).isEqualTo(Standing.RARE);
-    assertThat(gate.candidate).hasSize(4);
-    assertThat(gate.baseline).hasSize(1);
-
-    FakeGate loss = new FakeGate(1).rule("real", Repetition.TIMED, 1);
-    assertThat(standing(loss.play(once(Harm.PLAIN_LOSS), SOUND))).isEqualTo(Standing.BROKEN);
-    assertThat(loss.baseline).hasSize(10);
-
-    loss.kinds.put("drawn", new TrialKind("drawn", Repetition.EXACT, Map.of()));
-    Symptom drawn = new Symptom(Symptom.ANY_FAULT, "lost", "", LossPlace.NONE, Harm.PLAIN_LOSS);
-    loss.baseline.add(
-        loss.result("drawn", 0, 1, TryState.COMPLETE, List.of(new Occurrence(drawn, 1, ""))));
-    assertThat(standing(loss.decide())).as("beside a drawn trial").isEqualTo(Standing.BROKEN);
-
-    loss.kinds.put("other", new TrialKind("other", Repetition.TIMED, Map.of()));
-    loss.baseline.add(loss.result("other", 0, 1, TryState.COMPLETE, LOSING.run("", new Random(1))));
-    assertThat(standing(loss.decide())).isEqualTo(Standing.RARE);
-  }
-
-  /** Each amount is what a build loses in a try. */
-  @ParameterizedTest
-  @CsvSource({
-    // candidate: real, simulated; baseline: real, simulated; the row; real tries of the baseline
-    "20, 20, 20, 20, INHERITED, true",
-    "20, 20, 0, 20, BROKEN, true",
-    "100, 40, 12, 40, BROKEN, true",
-    "20, 20, 0, 0, BROKEN, false",
-    "20, 0, 0, 0, BROKEN, true",
-    "20, 0, 20, 0, INHERITED, true",
-    "200, 20, 20, 20, BROKEN, true",
-    "20, 0, 0, 20, BROKEN, true"
-  })
-  void shouldLetTheSimulationBlameButNeverExcuseARealCluster(
-      long real,
-      long simulated,
-      long oldReal,
-      long oldSimulated,
-      Standing standing,
-      boolean needsRealBaseline) {
-    FakeGate both = new FakeGate(1).ruleOfBothRuntimes();
-
-    GateDecision decision = both.play(losing(real, simulated), losing(oldReal, oldSimulated));
-
-    assertThat(standing(decision)).isEqualTo(standing);
-    assertThat(both.baseline.stream().anyMatch(one -> one.id().kind().equals("real")))
-        .isEqualTo(needsRealBaseline);
-  }
-
-  @Test
   void shouldCloseForANewSymptomOfRealClustersThatIsRareInTheSimulation() {
     FakeBuild seldom = once(Harm.VIOLATION);
     FakeBuild worse =
         (kind, random) ->
-            (kind.equals("real") ? always(Harm.VIOLATION, 1) : seldom).run(kind, random);
+            kind.equals("real")
+                ? List.of(FakeGate.shown("duplicate", Harm.VIOLATION, 1))
+                : seldom.run(kind, random);
 
     assertThat(standing(new FakeGate(1).ruleOfBothRuntimes().play(worse, SOUND)))
         .isEqualTo(Standing.BROKEN);
-  }
-
-  @Test
-  void shouldTakeASimulatedLossOfTheBaselineAsThePrecedentOfOneRealLoss() {
-    FakeBuild seldom = once(Harm.PLAIN_LOSS);
-    FakeGate both = new FakeGate(1).ruleOfBothRuntimes();
-
-    GateDecision decision =
-        both.play(
-            (kind, random) -> (kind.equals("real") ? seldom : SOUND).run(kind, random),
-            losing(0, 1));
-
-    assertThat(standing(decision)).isEqualTo(Standing.INHERITED);
-    assertThat(both.candidate).filteredOn(one -> one.id().kind().equals("real")).hasSize(2);
-  }
-
-  @Test
-  void shouldCompareTheLikeliestRegressionOfARuleFirst() {
-    FakeGate two = new FakeGate(1).rule("a", Repetition.EXACT, 2).rule("b", Repetition.EXACT, 2);
-    two.demands.replaceAll(one -> new Demand("rule", "kill", one.kinds(), one.quotas(), true));
-    two.stored(SOUND, 1);
-    for (int i = 0; i < 2; i++) {
-      List<Occurrence> lost = LOSING.run("", new Random(1));
-      two.candidate.add(two.result("a", i, i, TryState.COMPLETE, i == 0 ? lost : List.of()));
-      two.candidate.add(two.result("b", i, i, TryState.COMPLETE, lost));
-    }
-
-    assertThat(two.decide().useful()).extracting(TryRequest::kind).startsWith("b", "a");
   }
 
   @Test
@@ -344,20 +240,6 @@ class GateTest {
 
     assertThat(standing(gate.play(LOSING, LOSING))).isEqualTo(Standing.UNDECIDED);
     assertThat(gate.baseline).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void shouldRepeatAFaultAloneIfItsSymptomAllowsThat(boolean needsWholeScenario) {
-    gate.kinds.put("alone", new TrialKind("alone", Repetition.TIMED, Map.of()));
-    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
-    FakeBuild worse =
-        (kind, random) ->
-            (needsWholeScenario && kind.equals("alone") ? SOUND : LOSING).run(kind, random);
-
-    assertThat(standing(gate.play(worse, SOUND))).isEqualTo(Standing.BROKEN);
-    assertThat(gate.candidate.stream().filter(one -> one.id().kind().equals("real")).count() > 1)
-        .isEqualTo(needsWholeScenario);
   }
 
   @ParameterizedTest
@@ -396,51 +278,6 @@ class GateTest {
     var shown = new Occurrence(new Symptom("kill", "lost", detail, place, Harm.VIOLATION), 1, "");
 
     assertThat(standing(gate.play((_, _) -> List.of(shown), SOUND))).isEqualTo(standing);
-  }
-
-  /** The amounts are those of the whole scenario. Under the fault alone, both builds lose 10. */
-  @ParameterizedTest
-  @CsvSource({"5000, 10, BROKEN", "10, 0, BROKEN", "10, 10, INHERITED"})
-  void shouldLetNoShorterTrySettleTheWholeScenario(long newer, long older, Standing standing) {
-    gate.kinds.put("alone", new TrialKind("alone", Repetition.TIMED, Map.of()));
-    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
-
-    assertThat(standing(gate.play(losing(newer, 10), losing(older, 10)))).isEqualTo(standing);
-  }
-
-  @Test
-  void shouldCountASymptomAndEachTryOnceIfItRecursAlone() {
-    gate.kinds.put("alone", new TrialKind("alone", Repetition.TIMED, Map.of()));
-    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
-    List<Quota> quotas = gate.demands.removeFirst().quotas();
-    gate.demands.add(new Demand("real", "kill", Set.of("real", "alone"), quotas, true));
-    FakeBuild worse =
-        (_, _) ->
-            List.of(FakeGate.shown("a", Harm.VIOLATION, 1), FakeGate.shown("b", Harm.VIOLATION, 1));
-
-    GateDecision decision = gate.play(worse, SOUND);
-
-    assertThat(standing(decision)).isEqualTo(Standing.BROKEN);
-    assertThat(decision.rows().getFirst().findings())
-        .filteredOn(one -> one.symptom().anomaly().equals("a"))
-        .extracting(one -> one.candidate().size())
-        .containsExactlyInAnyOrder(1, 3);
-  }
-
-  @Test
-  void shouldRepeatTheWholeScenarioOfASymptomWithAPrecedent() {
-    for (String kind : List.of("alone", "other")) {
-      gate.kinds.put(kind, new TrialKind(kind, Repetition.TIMED, Map.of()));
-    }
-    gate.kinds.put("real", new TrialKind("real", Repetition.TIMED, Map.of("kill", "alone")));
-    Function<String, FakeBuild> onlyIn =
-        hit ->
-            (kind, random) ->
-                (kind.equals(hit) ? always(Harm.VIOLATION, 1) : SOUND).run(kind, random);
-    gate.stored(onlyIn.apply("other"), 20);
-
-    assertThat(standing(gate.play(onlyIn.apply("real"), onlyIn.apply("other"))))
-        .isEqualTo(Standing.BROKEN);
   }
 
   @Test
@@ -489,5 +326,158 @@ class GateTest {
     simulated.candidate.add(
         new TryResult(replay.id(), replay.state(), "", "another", replay.faults(), List.of()));
     assertThat(simulated.decide().open()).isFalse();
+  }
+
+  @Test
+  void shouldRunTheBaselineOnlyWithTheSeedsOfASymptom() {
+    FakeGate simulated = new FakeGate(1).rule("simulated", Repetition.EXACT, 20);
+    simulated.apart = 0;
+    FakeBuild build = (kind, random) -> (random.nextBoolean() ? LOSING : SOUND).run(kind, random);
+
+    assertThat(standing(simulated.play(build, build))).isEqualTo(Standing.INHERITED);
+
+    assertThat(simulated.candidate).as("with one seed twice").hasSize(21);
+    assertThat(simulated.baseline.stream().map(made -> made.id().seed()))
+        .containsExactlyElementsOf(
+            simulated.candidate.stream()
+                .limit(20)
+                .filter(made -> !made.occurrences().isEmpty())
+                .map(made -> made.id().seed())
+                .toList());
+  }
+
+  /** A letter is a pair: the candidate is Worse, Better, Equal with the symptom, or Sound. */
+  @ParameterizedTest
+  @CsvSource({
+    "EEEEEEEEEEEEE, INHERITED",
+    "WWWWWWW, BROKEN",
+    "SSWWWWWWWBBBBBBB, BROKEN",
+    "WWWBWWWWWWWSS, BROKEN",
+    "WSWSWSWSWSWSW, BROKEN",
+    "WSSSSSS, RARE",
+    "WSSESSS, INHERITED",
+    "WWBSSSS, INHERITED",
+    "WWSSSSS, UNDECIDED",
+    "WWSSSSSSSSSSS, RARE",
+    "WSS, UNDECIDED"
+  })
+  void shouldCountOnlyThePairsThatDiffer(String pairs, Standing standing) {
+    FakeGate simulated = new FakeGate(1).rule("simulated", Repetition.EXACT, 1);
+    List<Occurrence> shown = List.of(FakeGate.shown("duplicate", Harm.VIOLATION, 1));
+    for (int seed = 0; seed < pairs.length(); seed++) {
+      char pair = pairs.charAt(seed);
+      List<Occurrence> own = pair == 'W' || pair == 'E' ? shown : List.of();
+      List<Occurrence> earlier = pair == 'B' || pair == 'E' ? shown : List.of();
+      simulated.candidate.add(simulated.result("simulated", seed, seed, TryState.COMPLETE, own));
+      simulated.baseline.add(simulated.result("simulated", seed, seed, TryState.COMPLETE, earlier));
+    }
+
+    assertThat(standing(simulated.decide())).isEqualTo(standing);
+  }
+
+  @Test
+  void shouldMakeTheHalfOfAPairAgainThatWasAborted() {
+    FakeGate simulated = new FakeGate(1).rule("simulated", Repetition.EXACT, 1);
+    List<Occurrence> lost = LOSING.run("", new Random(1));
+    simulated.candidate.add(simulated.result("simulated", 0, 7, TryState.COMPLETE, lost));
+    simulated.baseline.add(simulated.result("simulated", 0, 7, TryState.ABORTED, List.of()));
+
+    assertThat(standing(simulated.play(LOSING, LOSING))).isEqualTo(Standing.INHERITED);
+    assertThat(simulated.baseline).hasSize(2).allMatch(made -> made.id().seed() == 7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TIMED, VIOLATION, RARE, 2, 1",
+    "TIMED, PLAIN_LOSS, BROKEN, 2, 10",
+    "TIMED, PERMITTED_LOSS, BROKEN, 2, 10",
+    "EXACT, VIOLATION, RARE, 8, 1",
+    "EXACT, PLAIN_LOSS, BROKEN, 8, 40"
+  })
+  void shouldOpenForASymptomThatDoesNotRecurUnlessItIsALoss(
+      Repetition repetition, Harm harm, Standing standing, int tries, int ofBaseline) {
+    FakeGate seldom = new FakeGate(1).rule("kind", repetition, 1);
+    FakeBuild first = once(harm);
+    Map<Long, List<Occurrence>> bySeed = new HashMap<>();
+
+    GateDecision decision =
+        seldom.play(
+            (kind, random) ->
+                bySeed.computeIfAbsent(random.nextLong(), _ -> first.run(kind, random)),
+            SOUND);
+
+    assertThat(standing(decision)).isEqualTo(standing);
+    assertThat(seldom.candidate.size()).isBetween(tries - 1, tries);
+    assertThat(seldom.baseline).hasSize(ofBaseline);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TIMED, 4", "RETRIED, 2"})
+  void shouldCloseAfterAFixedNumberOfTurns(Repetition repetition, int turns) {
+    FakeGate real = new FakeGate(1).rule("kind", repetition, 1);
+
+    assertThat(standing(real.play(always(Harm.GAP, 1), SOUND))).isEqualTo(Standing.BROKEN);
+    assertThat(real.candidate).hasSize(turns).hasSameSizeAs(real.baseline);
+  }
+
+  @Test
+  void shouldNotCallASymptomRareThatMostRealTriesShow() {
+    FakeGate real = new FakeGate(1).rule("kind", Repetition.TIMED, 10);
+    AtomicInteger tries = new AtomicInteger();
+    FakeBuild worse =
+        (kind, random) ->
+            (tries.incrementAndGet() == 2 ? SOUND : always(Harm.GAP, 1)).run(kind, random);
+
+    assertThat(standing(real.play(worse, SOUND))).isEqualTo(Standing.BROKEN);
+  }
+
+  /** Each amount is what a build loses in a try. */
+  @ParameterizedTest
+  @CsvSource({
+    // candidate: real, simulated; baseline: real, simulated; the row
+    "20, 20, 20, 20, INHERITED",
+    "20, 20, 0, 20, INHERITED",
+    "20, 0, 20, 0, INHERITED",
+    "20, 20, 0, 0, BROKEN",
+    "20, 0, 0, 0, BROKEN",
+    "200, 20, 20, 20, BROKEN"
+  })
+  void shouldCompareARealLossWithBothRuntimesOfTheBaseline(
+      long real, long simulated, long oldReal, long oldSimulated, Standing standing) {
+    FakeGate both = new FakeGate(1).ruleOfBothRuntimes();
+
+    assertThat(standing(both.play(losing(real, simulated), losing(oldReal, oldSimulated))))
+        .isEqualTo(standing);
+  }
+
+  /** One exploration shows the loss, and none of the baseline. */
+  @ParameterizedTest
+  @CsvSource({"2, 1, RARE", "2, 0, BROKEN", "50, 1, BROKEN"})
+  void shouldExcuseOnlyASmallLossOnAnImageThatTheBaselineFailsToo(
+      long size, int failedBefore, Standing standing) {
+    Symptom lost = FakeGate.shown("lost", Harm.PLAIN_LOSS, size).symptom();
+    var input = new SameInput("old", samples(0, 1), samples(failedBefore, 1));
+    gate.candidate.add(
+        gate.result(
+            "real", 0, 1, TryState.COMPLETE, List.of(new Occurrence(lost, size, "", input))));
+
+    assertThat(standing(gate.play(SOUND, SOUND))).isEqualTo(standing);
+  }
+
+  @Test
+  void shouldCloseForAPermittedLossThatNoFaultExplains() {
+    var lost = new Symptom(Symptom.NO_FAULT, "lost", "", LossPlace.NONE, Harm.PERMITTED_LOSS);
+
+    assertThat(gate.play((_, _) -> List.of(new Occurrence(lost, 9, "")), SOUND).open()).isFalse();
+  }
+
+  @Test
+  void shouldGoOnForAsLongAsItsTriesAddTheMessagesOfAQuota() {
+    var least = new Quota.Minimums(1, 1, 1_000, 0, Set.of());
+    Quota quota = new Quota("real", 1, Set.of("real"), least, false);
+    gate.demands.set(0, new Demand("real", "kill", Set.of("real"), List.of(quota), true));
+
+    assertThat(gate.play(SOUND, SOUND).open()).isTrue();
+    assertThat(gate.candidate).hasSize(10);
   }
 }

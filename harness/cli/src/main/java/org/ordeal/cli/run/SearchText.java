@@ -81,10 +81,10 @@ final class SearchText {
   private static String comparison(@Nullable Attribution attribution) {
     return switch (attribution) {
       case null -> "";
-      case REGRESSION, SPREAD, ON_SAME_INPUT -> ": a regression";
+      case REGRESSION, ON_SAME_INPUT -> ": a regression";
+      case NEW_LOSS -> ": a rare loss that the baseline has never had in this trial";
       case LARGER -> ": larger than in the baseline";
-      case NEEDS_TRIALS ->
-          ": undecided, as the time or the tries were used up, or the baseline broke down";
+      case NEEDS_TRIALS -> ": undecided, as the time was used up, or the baseline broke down";
       case TOO_RARE -> ": not seen like this in the baseline, but too rare to tell";
       case INHERITED -> ": the baseline has it too";
     };

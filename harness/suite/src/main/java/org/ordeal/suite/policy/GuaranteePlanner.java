@@ -250,7 +250,7 @@ final class GuaranteePlanner {
             perTry,
             rule.least(),
             GuaranteePlanner::isOrdinary,
-            table || rule.limits().needBaseline()));
+            rule.limits().needBaseline()));
   }
 
   private void planRounds() {

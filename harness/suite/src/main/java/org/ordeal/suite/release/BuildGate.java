@@ -381,6 +381,15 @@ final class BuildGate {
                 plan.scenario(wanted.kind()).seed(name(wanted.build()).digest(), wanted.number()));
   }
 
+  /** Returns the number of tries that were made for a request with a seed. */
+  int attempts(TryRequest wanted) {
+    return (int)
+        tries(wanted.build()).stream()
+            .map(TryResult::id)
+            .filter(id -> id.kind().equals(wanted.kind()) && id.seed() == seed(wanted))
+            .count();
+  }
+
   /** Lists a try, makes it, and lists its end, whatever ends it. */
   TryResult make(TryRequest wanted, Testbed testbed, List<String> command, Progress progress)
       throws InterruptedException {

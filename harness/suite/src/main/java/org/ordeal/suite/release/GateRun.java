@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -62,7 +63,7 @@ final class GateRun {
     }
     missing =
         gate.missing(persistence).stream()
-            .filter(one -> share.has(one.gate().plan.family(one.request().kind())))
+            .filter(one -> one.gate().plan.belongsTo(share, one.request().kind()))
             .filter(one -> aborts.getOrDefault(one.series(), 0) < MAX_ABORTS)
             .toList();
     return missing.stream().limit(LOOK_AHEAD).map(this::job).toList();
@@ -83,10 +84,13 @@ final class GateRun {
           }
           return result.state();
         };
+    // The baseline's half of a pair keeps its number when it is made again after an abort.
+    OptionalLong seed = wanted.request().seed();
+    int attempt = seed.isPresent() ? wanted.gate().attempts(wanted.request()) : 0;
     return new Job<>(
         wanted.request().number(),
         "",
-        wanted.series().toString(),
+        "%s %s %d".formatted(wanted.series(), seed, attempt),
         wanted.scenario().footprint(),
         work);
   }

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.WalkResult;
 import org.ordeal.gate.Acceptance;
-import org.ordeal.gate.BuildComparison;
 import org.ordeal.gate.FaultTrials;
 import org.ordeal.gate.Finding;
 import org.ordeal.gate.GateDecision.DecidedRow;
@@ -277,22 +276,18 @@ final class RowText {
           case null -> "";
           case REGRESSION -> "; %s: a regression".formatted(baseline);
           case ON_SAME_INPUT -> "; %s on the same input: a regression".formatted(baseline);
-          case SPREAD ->
-              "; %s: a regression, as the trials of all faults show together".formatted(baseline);
+          case NEW_LOSS ->
+              "; %s, and it has never lost so much in that place with these settings"
+                  .formatted(baseline);
           case LARGER ->
               (finding.symptom().ofImages()
                       ? "; a regression: %.0f images with it for 100 without, and %.0f on the baseline (medians)"
                       : "; a regression: %.0f in a try, and %.0f on the baseline (medians)")
                   .formatted(own.median(), earlier.median());
           case NEEDS_TRIALS ->
-              (BuildComparison.isSpent(own, earlier)
-                      ? "; %s: probably a regression, but the most tries did not decide"
-                      : "; %s: more trials must decide (--run, with a system as the baseline)")
+              "; %s: more trials must decide (--run, with a system as the baseline)"
                   .formatted(baseline);
-          case TOO_RARE ->
-              finding.standing() == Standing.BROKEN
-                  ? "; the baseline has never lost or changed a plain message in such a cluster"
-                  : "; %s: too rare to attribute".formatted(baseline);
+          case TOO_RARE -> "; %s: too rare to attribute".formatted(baseline);
           case INHERITED ->
               finding.symptom().harm() == Harm.RISK
                   ? ""

@@ -89,7 +89,7 @@ final class RuleChecks {
       if (found.build().equals(gate.build.digest())
           && !gate.accepts(Gate.OTHER_RESULTS, found.symptom())) {
         String message =
-            "A search has shown that this build is worse than its baseline (%s): %s [%s]"
+            "In a search, this build was worse than its baseline (%s): %s [%s]"
                 .formatted(found.symptom().anomaly(), found.example(), found.witness());
         all.merge(
             Gate.OTHER_RESULTS,

@@ -3,6 +3,9 @@ package org.ordeal.suite.release;
 import static java.util.stream.Collectors.toSet;
 
 import com.google.common.collect.Maps;
+import com.google.common.graph.GraphBuilder;
+import com.google.common.graph.Graphs;
+import com.google.common.graph.MutableGraph;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -61,10 +64,8 @@ final class TrialPlan {
   private final List<PolicyRule> asked;
   private final Map<String, Scenario> scenarios = new LinkedHashMap<>();
 
-  /**
-   * By id. A scenario shares its number with its shorter forms, so that one shard makes them all.
-   */
-  private final Map<String, Integer> families = new HashMap<>();
+  /** By the id of a planned scenario: the number by which a {@link Shard} takes its tries. */
+  private final Map<String, Integer> shares = new HashMap<>();
 
   private final Map<String, Scenario> adopted = new LinkedHashMap<>();
 
@@ -88,17 +89,40 @@ final class TrialPlan {
         }
       }
     }
+    divide();
+  }
+
+  /**
+   * Gives all scenarios of a row one share, since its comparison may ask for tries of each. Runs
+   * whose faults are no rows are compared only with their like, so those can be apart.
+   */
+  private void divide() {
+    MutableGraph<String> together = GraphBuilder.undirected().allowsSelfLoops(true).build();
+    for (Scenario scenario : scenarios.values()) {
+      together.addNode(scenario.id());
+      scenario.shorter().values().forEach(alone -> together.putEdge(scenario.id(), alone.id()));
+    }
+    for (PlannedRow row : rules.values().stream().flatMap(rule -> rule.rows().stream()).toList()) {
+      if (!row.fault().equals(RunScenario.ANY_FAULT)) {
+        row.tries()
+            .forEach(
+                tries ->
+                    together.putEdge(
+                        row.tries().getFirst().scenario().id(), tries.scenario().id()));
+      }
+    }
+    int next = 0;
+    for (String id : scenarios.keySet()) {
+      if (!shares.containsKey(id)) {
+        int share = next++;
+        Graphs.reachableNodes(together, id).forEach(member -> shares.put(member, share));
+      }
+    }
   }
 
   private void register(Scenario scenario) {
-    if (scenarios.putIfAbsent(scenario.id(), scenario) == null) {
-      int family = (int) families.values().stream().distinct().count();
-      families.put(scenario.id(), family);
-      for (Scenario shorter : scenario.shorter().values()) {
-        scenarios.putIfAbsent(shorter.id(), shorter);
-        families.putIfAbsent(shorter.id(), family);
-      }
-    }
+    scenarios.putIfAbsent(scenario.id(), scenario);
+    scenario.shorter().values().forEach(alone -> scenarios.putIfAbsent(alone.id(), alone));
   }
 
   Map<String, PlannedRule> rules() {
@@ -117,9 +141,10 @@ final class TrialPlan {
     return find(id).orElseThrow();
   }
 
-  /** Returns the number by which a {@link Shard} takes the tries of a scenario. */
-  int family(String id) {
-    return families.getOrDefault(id, 0);
+  /** Returns whether a shard makes the tries of a scenario. Only it may know an unplanned one. */
+  boolean belongsTo(Shard shard, String id) {
+    Integer share = shares.get(id);
+    return share == null || shard.has(share);
   }
 
   /**

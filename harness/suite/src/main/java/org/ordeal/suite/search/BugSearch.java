@@ -45,7 +45,7 @@ import org.ordeal.suite.search.SearchProgress.SearchEffort;
 import org.ordeal.suite.search.SearchStore.TryMaker;
 import org.ordeal.suite.search.SymptomRow.SymptomKey;
 import org.ordeal.suite.search.SymptomRow.SymptomWitness;
-import org.ordeal.suite.search.TrialComparison.TrialTries;
+import org.ordeal.suite.search.TrialComparison.SearchedBuilds;
 import org.ordeal.suite.trial.BuildName;
 import org.ordeal.suite.trial.JudgedRun;
 import org.ordeal.suite.trial.JudgedRuns;
@@ -66,7 +66,7 @@ public final class BugSearch implements AutoCloseable {
   /** A trial after its first try, with the time that all its tries have taken. */
   private record MadeTrial(int number, DrawnTrial drawn, TryResult result, Stopwatch watch) {}
 
-  private record ComparedTrial(MadeTrial made, TrialTries tries) {}
+  private record ComparedTrial(MadeTrial made, TrialComparison tries) {}
 
   private final SearchRequest request;
   private final SearchSubject subject;
@@ -75,7 +75,7 @@ public final class BugSearch implements AutoCloseable {
   private final SearchStore store;
 
   /** Null without a baseline. */
-  private final @Nullable TrialComparison comparison;
+  private final @Nullable SearchedBuilds compared;
 
   // Guarded by this.
   private SearchProgress state;
@@ -101,8 +101,7 @@ public final class BugSearch implements AutoCloseable {
     this.testbed = testbed;
     this.store = new SearchStore(in.resolve(request.id()), maker, request.harness());
     BuildName baseline = request.baseline();
-    this.comparison =
-        baseline == null ? null : new TrialComparison(request.build(), baseline, store);
+    this.compared = baseline == null ? null : new SearchedBuilds(request.build(), baseline, store);
     try {
       Documents.save(store.directory().resolve(SearchSubject.FILE), subject);
       this.state = store.load(request.build(), SearchProgress.before(changedLines));
@@ -233,11 +232,11 @@ public final class BugSearch implements AutoCloseable {
     var made = new MadeTrial(number, drawn, result, watch.stop());
     earnForWaitingTrials(watch.elapsed());
     TrialSymptoms symptoms = symptoms(number, drawn);
-    if (comparison == null || TrialSymptoms.reported(result).isEmpty()) {
+    if (compared == null || TrialSymptoms.reported(result).isEmpty()) {
       finish(made, List.of(result), symptoms.of(result, _ -> null), listener);
       return true;
     }
-    TrialTries tries = comparison.begin(number, symptoms.upToFailure(result), result);
+    var tries = new TrialComparison(compared, number, symptoms.upToFailure(result), result);
     return compare(new ComparedTrial(made, tries), budget, listener);
   }
 

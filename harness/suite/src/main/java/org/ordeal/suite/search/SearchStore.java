@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
@@ -120,12 +120,14 @@ final class SearchStore implements AutoCloseable {
     return Optional.ofNullable(earlier.get(new TryKey(build.digest(), scenario.id(), number)));
   }
 
-  /** Returns the tries that were made before, from a number up to the first that is missing. */
-  List<TryResult> recallFrom(BuildName build, Scenario scenario, int first) {
-    return Stream.iterate(first, number -> number + 1)
-        .map(number -> recall(build, scenario, number))
-        .takeWhile(Optional::isPresent)
-        .map(Optional::orElseThrow)
+  /** Returns all tries of a scenario that were made before, in the order of their numbers. */
+  List<TryResult> recallAll(BuildName build, Scenario scenario) {
+    String kind = scenario.id();
+    return earlier.entrySet().stream()
+        .filter(
+            made -> made.getKey().build.equals(build.digest()) && made.getKey().kind.equals(kind))
+        .map(Map.Entry::getValue)
+        .sorted(Comparator.comparingInt(made -> made.id().number()))
         .toList();
   }
 

@@ -55,8 +55,9 @@ public record SymptomRow(SymptomKey key, int trials, SymptomWitness witness, boo
       return key.symptom.harm().breaks() ? Verdict.FAIL : Verdict.UNKNOWN;
     }
     return switch (key.attribution) {
-      case REGRESSION, LARGER, SPREAD, ON_SAME_INPUT -> Verdict.FAIL;
-      case NEEDS_TRIALS, TOO_RARE -> Verdict.UNKNOWN;
+      case REGRESSION, LARGER, ON_SAME_INPUT -> Verdict.FAIL;
+      // Among thousands of trials, some have a rare loss of both builds on one build only.
+      case NEW_LOSS, NEEDS_TRIALS, TOO_RARE -> Verdict.UNKNOWN;
       case INHERITED -> Verdict.PASS;
     };
   }

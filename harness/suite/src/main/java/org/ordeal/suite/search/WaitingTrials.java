@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The trials whose comparison has no quick answer. An intermittent symptom can need 72 tries, so
- * these trials take turns, and together get as much time as new trials. Not thread-safe.
+ * The trials whose comparison has no quick answer. An intermittent symptom can need dozens of
+ * tries, so these trials take turns, and together get as much time as new trials. Not thread-safe.
  *
  * @param <T> a trial
  */

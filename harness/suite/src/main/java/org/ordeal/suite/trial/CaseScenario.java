@@ -74,7 +74,7 @@ public record CaseScenario(List<String> cases, @Nullable Map<String, String> pro
 
   @Override
   public Repetition repetition() {
-    return properties == null ? Repetition.IMPOSSIBLE : Repetition.TIMED;
+    return properties == null ? Repetition.IMPOSSIBLE : Repetition.RETRIED;
   }
 
   private Map<String, List<String>> byArea() {

@@ -158,7 +158,7 @@ final class RunSymptoms {
         Stream.of(
                 held ? message : null,
                 details.group() == null ? null : incident.check(),
-                changed ? "changed" : null,
+                changed ? Symptom.CHANGED : null,
                 holeIn(incident),
                 details.stage(),
                 details.observed(),

@@ -79,7 +79,7 @@ public sealed interface Scenario
     return Long.parseLong(Documents.digest(List.of(buildDigest, id)).substring(0, 7), 16) | 1;
   }
 
-  /** Returns the name under which the gate pools the tries of one kind of cluster. */
+  /** Returns the name of one kind of cluster. */
   static String cluster(Topology topology, Flush flush) {
     return topology + ", " + flush.property();
   }

@@ -46,7 +46,6 @@ public record WalkScenario(StoreWalk walk) implements Scenario {
     return Documents.digest(walk).substring(0, 16);
   }
 
-  /** The baseline's failure in one walk is no precedent for another walk. */
   @Override
   public String cluster() {
     return "walk " + id();

@@ -1,5 +1,8 @@
 package org.ordeal.suite.release;
 
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +11,9 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -24,10 +29,12 @@ import org.ordeal.model.run.ScriptStep;
 import org.ordeal.reports.summary.SummaryRow;
 import org.ordeal.reports.summary.SummaryRow.RowStatus;
 import org.ordeal.suite.Lines;
+import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.policy.FirstPolicy;
 import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.release.GateReport.LackingTry;
+import org.ordeal.suite.release.ReleaseGate.Persistence;
 import org.ordeal.suite.trial.RequiredFault;
 
 /** The tries that a policy asks for. */
@@ -340,6 +347,27 @@ class PlanningTest {
           .isInstanceOf(UsageException.class)
           .hasMessageStartingWith("policy.yaml:4: ")
           .hasMessageContaining(cause);
+    }
+  }
+
+  @Test
+  void shouldGiveAllTriesOfARowToOneShard() {
+    List<MissingTry> missing =
+        simulating(GateSetup.rule(SURVIVES))
+            .testing(APACHE)
+            .gate(store)
+            .missing(Persistence.KEEP_GOING);
+
+    for (int number = 1; number <= 4; number++) {
+      Shard shard = new Shard(number, 4);
+      Map<Boolean, Set<String>> faults =
+          missing.stream()
+              .collect(
+                  partitioningBy(
+                      wanted -> wanted.gate().plan.belongsTo(shard, wanted.request().kind()),
+                      mapping(wanted -> wanted.describe().replaceFirst(".* under ", ""), toSet())));
+
+      assertThat(faults.get(true)).isNotEmpty().doesNotContainAnyElementsOf(faults.get(false));
     }
   }
 }

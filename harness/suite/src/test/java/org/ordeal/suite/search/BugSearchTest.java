@@ -397,7 +397,8 @@ class BugSearchTest {
 
     assertThat(state.rows())
         .singleElement()
-        .returns(Attribution.TOO_RARE, row -> row.key().attribution());
+        .returns(Attribution.NEW_LOSS, row -> row.key().attribution());
+    assertThat(state.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(keptRuns())
         .singleElement()
         .matches(run -> run.endsWith(state.rows().getFirst().witness().directory()));
@@ -450,7 +451,7 @@ class BugSearchTest {
 
     assertThat(state.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(state.effort().trials()).isEqualTo(3);
-    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSize(3);
+    assertThat(made).filteredOn(run -> run.system().equals(OLD.system())).hasSize(7);
   }
 
   @Test
