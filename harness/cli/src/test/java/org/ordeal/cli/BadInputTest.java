@@ -125,7 +125,7 @@ class BadInputTest {
     Path file =
         Files.writeString(store.resolve("b.conf"), "brokerName=a\nflushDiskType=SYNC_FLUSH\n");
     ordeal("lint", file.toString());
-    assertThat(out.toString()).contains("Try: ordeal run durability --faults kill:leader ");
+    assertThat(out.toString()).contains("Try: ordeal run durability --faults power-loss:all ");
   }
 
   @Test

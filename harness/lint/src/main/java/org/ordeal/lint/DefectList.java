@@ -1,9 +1,9 @@
 package org.ordeal.lint;
 
+import java.lang.module.ModuleDescriptor.Version;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.ordeal.findings.KnownDefect;
 import org.ordeal.findings.KnownDefects;
 import org.ordeal.lint.rules.LintIssue;
@@ -23,14 +23,15 @@ public final class DefectList {
   private DefectList() {}
 
   /**
-   * Describes the gravest defects and those that deserve a warning, and then names the others by
-   * the release that repairs them. Empty if the release is not known.
+   * Describes the gravest defects and those that deserve a warning, and then counts the others in
+   * one note. Empty if the release is not known.
    */
   public static List<LintIssue> of(
       SystemTraits system, List<Configuration> brokers, boolean proxy) {
     String release = "RocketMQ " + system.release();
     List<LintIssue> issues = new ArrayList<>();
-    Map<String, String> others = new TreeMap<>();
+    int others = 0;
+    List<Version> repairs = new ArrayList<>();
     for (KnownDefect one : KnownDefects.all().stream().sorted(KnownDefect.GRAVEST_FIRST).toList()) {
       List<Configuration> hit = brokers.stream().filter(own -> one.affects(system, own)).toList();
       if (system.release().isEmpty() || hit.isEmpty() || (one.configuration().proxy() && !proxy)) {
@@ -46,19 +47,28 @@ public final class DefectList {
             new LintIssue(
                 warns ? Severity.WARNING : Severity.NOTE, release, 0, one.id(), what, repair));
       } else {
-        others.merge(repair, one.id(), (some, next) -> some + ", " + next);
+        others++;
+        if (repaired != null) {
+          repairs.add(Version.parse(repaired));
+        }
       }
     }
-    others.forEach(
-        (repair, ids) ->
-            issues.add(
-                new LintIssue(
-                    Severity.NOTE,
-                    release,
-                    0,
-                    "more in 'ordeal help findings'",
-                    ids + ".",
-                    repair)));
+    if (others > 0) {
+      String repair =
+          repairs.isEmpty()
+              ? "No release has a repair."
+              : "RocketMQ %s repairs %d of them."
+                  .formatted(Collections.max(repairs), repairs.size());
+      issues.add(
+          new LintIssue(
+              Severity.NOTE,
+              release,
+              0,
+              "more in 'ordeal help findings'",
+              "%d less grave or rarer defects fit this release and these settings."
+                  .formatted(others),
+              repair));
+    }
     return issues;
   }
 }

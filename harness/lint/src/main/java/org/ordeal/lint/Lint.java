@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.ClusterSummary;
@@ -14,6 +15,7 @@ import org.ordeal.lint.deployment.Clusters.ClusterFiles;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
+import org.ordeal.lint.deployment.UnreadWorkload;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.lint.rules.Reporter;
@@ -52,7 +54,8 @@ public final class Lint {
    * @param issues by file in the given order, then by line
    * @param defects the known defects of the release; see {@link DefectList}
    * @param cluster a sentence on the cluster; empty where no file is a broker's
-   * @param options see {@link Deployment#options}; empty where no run can have the files
+   * @param options the fault that is most worth a try and the {@link Deployment#options}, as
+   *     options of a run; empty where no run can have the files
    * @param unread sentences on what could not be read; {@code cluster} has them too
    */
   public record LintReport(
@@ -103,6 +106,16 @@ public final class Lint {
   private LintReport report(ClusterFiles cluster) {
     List<PropertyLines> files = cluster.files();
     List<LintIssue> issues = new ArrayList<>();
+    for (UnreadWorkload missing : cluster.missing()) {
+      issues.add(
+          new LintIssue(
+              Severity.WARNING,
+              missing.file(),
+              missing.line(),
+              missing.name(),
+              missing.problem(),
+              missing.advice()));
+    }
     Rule.all(cluster.release()).forEach(rule -> rule.check(files, issues::add));
     // A line that has no effect may hide an error, which its correction must not bring as a
     // surprise.
@@ -122,7 +135,8 @@ public final class Lint {
         };
     Rule.all(cluster.release()).forEach(rule -> rule.check(meant, hidden));
     List<String> order = files.stream().map(PropertyLines::name).toList();
-    Optional<Deployment> deployment = Deployment.of(cluster, 0);
+    boolean complete = cluster.missing().isEmpty();
+    Optional<Deployment> deployment = complete ? Deployment.of(cluster, 0) : Optional.empty();
     return new LintReport(
         order,
         Stream.concat(
@@ -137,9 +151,18 @@ public final class Lint {
                     .thenComparingInt(LintIssue::line))
             .toList(),
         deployment.map(one -> defects(cluster, one)).orElse(List.of()),
-        deployment.map(ClusterSummary::of),
-        deployment.filter(one -> one.mistake().isEmpty()).map(Deployment::options),
+        complete ? deployment.map(ClusterSummary::of) : Optional.of(incomplete(cluster)),
+        deployment
+            .filter(whole -> whole.mistake().isEmpty())
+            .map(whole -> " --faults " + ClusterSummary.faultToTry(whole) + whole.options()),
         cluster.unread());
+  }
+
+  private static String incomplete(ClusterFiles cluster) {
+    return Stream.concat(
+            Stream.of("Not all brokers are understood, so nothing is known of what they keep."),
+            cluster.unread().stream())
+        .collect(Collectors.joining(" "));
   }
 
   private static List<LintIssue> defects(ClusterFiles cluster, Deployment whole) {

@@ -52,7 +52,7 @@ class DefectListTest {
 
   @Test
   void shouldStayShortForAnOldReleaseAndSilentForNone() throws IOException {
-    assertThat(defects("5.0.0", "enableControllerMode=true")).hasSizeBetween(5, 12);
+    assertThat(defects("5.0.0", "enableControllerMode=true")).hasSize(4);
     assertThat(defects("", "enableControllerMode=true")).isEmpty();
   }
 }

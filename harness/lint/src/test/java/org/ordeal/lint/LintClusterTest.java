@@ -29,13 +29,45 @@ class LintClusterTest {
   @ValueSource(
       strings = {
         "hosts/host1.conf hosts/host2.conf hosts/host3.conf",
-        "hosts/broker-a.properties hosts/broker-a-s.properties",
         "hosts/ms-master.conf hosts/ms-slave.conf",
         "ports/a.conf ports/b-ok.conf",
         "controller.conf",
       })
   void shouldFindNothingButNotesInSoundClusters(String files) {
     assertThat(check(files)).allMatch(issue -> issue.severity() == Severity.NOTE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4.4.0, 0", "5.1.0, 1"})
+  void shouldWarnOfASyncMasterOnlyWhereItWaitsForNobody(String release, int warnings) {
+    List<Path> files = paths("hosts/broker-a.properties hosts/broker-a-s.properties");
+
+    assertThat(new Lint(release).check(files).getFirst().issues())
+        .filteredOn(issue -> issue.key().equals("brokerRole"))
+        .hasSize(warnings)
+        .allMatch(issue -> issue.severity() == Severity.WARNING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node0 node1 node2, dLegerSelfId, ERROR",
+    "a b c, dLegerSelfId, ERROR",
+    "n0 n1 nx, dLegerPeers, ERROR",
+    "a0 b0 c0, dLegerPeers, WARNING",
+    "b0 b1 b10, '', NOTE"
+  })
+  void shouldDemandOneCharacterAndANumberOfADledgerId(String names, String key, Severity severity)
+      throws IOException {
+    String[] ids = names.split(" ", -1);
+    Path file =
+        write(
+            "broker.conf",
+            "brokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerSelfId=%1$s\ndLegerPeers=%1$s-x:1;%2$s-y:1;%3$s-z:1"
+                .formatted(ids[0], ids[1], ids[2]));
+
+    assertThat(check(file).stream().filter(issue -> issue.key().startsWith("dLeger")))
+        .matches(issues -> issues.isEmpty() == key.isEmpty())
+        .allMatch(issue -> issue.key().equals(key) && issue.severity() == severity);
   }
 
   @ParameterizedTest
@@ -226,15 +258,17 @@ class LintClusterTest {
         .contains(
             "This cluster: masters without slaves, 1 broker, SYNC_FLUSH. Keeps acknowledged"
                 + " messages when one broker is killed, one machine loses power or all machines"
-                + " lose power at once.");
-    assertThat(new Lint("").check(paths("ports/dl.conf")).getFirst().cluster())
-        .contains(
+                + " lose power at once; loses all messages of a broker whose disk is lost."
+                + " No setting prevents these losses; a master with a slave does, with"
+                + " brokerRole=SYNC_MASTER (masters only), flushDiskType=SYNC_FLUSH and"
+                + " inSyncReplicas=2, but has no automatic fail-over.");
+    assertThat(new Lint("5.1.0").check(paths("ports/dl.conf")).getFirst().cluster().orElseThrow())
+        .startsWith(
             "This cluster: DLedger mode, 3 brokers, ASYNC_FLUSH. Keeps acknowledged messages when"
-                + " one broker is killed; may lose the last seconds when one machine loses power or"
-                + " all machines lose power at once. From 5.2.0 on, a leader that was killed may"
-                + " serve wrong messages."
-                + " The files show 1 of the 3 brokers; the others are assumed."
-                + " flushDiskType has no effect in DLedger mode: with SYNC_FLUSH too, a power loss of all members loses acknowledged messages.");
+                + " one broker is killed; may lose the last seconds when one machine loses power,"
+                + " all machines lose power at once or one disk is lost. flushDiskType has no"
+                + " effect in DLedger mode. No setting prevents these losses;")
+        .endsWith("The files show 1 of the 3 brokers; the others are assumed.");
   }
 
   /** A cluster keeps what each of its groups keeps, in whichever order the files are named. */
@@ -256,7 +290,7 @@ class LintClusterTest {
   /** RocketMQ passes such values over, and so must the guarantee. */
   @ParameterizedTest
   @CsvSource({
-    "SYNC_MASTER, 2, one broker is killed or one machine loses power;",
+    "SYNC_MASTER, 2, 'one broker is killed, one machine loses power or one disk is lost;'",
     "'SYNC_MASTER ', 2, one broker is killed;",
     "SYNC_MASTER, '2 ', one broker is killed;"
   })

@@ -98,12 +98,12 @@ class LintComposeServicesTest extends ComposeFolder {
         "compose.yaml",
         COMPOSE
             + "  c: {<<: *common, command: sh mqbroker -c /c, volumes: ['/srv/c/broker.conf:/c']}");
-    assertThat(report().cluster().orElseThrow()).contains("leave flushDiskType open");
+    assertProblem("the file that it reads is not at hand");
 
     Files.delete(directory.resolve("compose.yaml"));
     Files.createDirectory(directory.resolve("dev"));
     write("dev/compose.yaml", COMPOSE.replace("- ./conf/broker.conf:/etc/broker.conf:ro", ""));
-    assertThat(deployment().flush()).isEqualTo(Flush.SYNC);
+    assertProblem("it reads none of these files");
   }
 
   @Test

@@ -138,7 +138,7 @@ class LintComposeTest extends ComposeFolder {
     assertProblem("where nothing is mounted");
 
     write("compose.yaml", COMPOSE);
-    assertThatThrownBy(this::report).hasMessageContaining("that b reads is not at hand");
+    assertThatThrownBy(this::report).hasMessageContaining("the file that it reads is not at hand");
 
     write("compose.yaml", COMPOSE.replace("-c /etc/broker.conf", "-n ns:9876"));
     assertProblem("");
@@ -223,7 +223,7 @@ class LintComposeTest extends ComposeFolder {
   @ParameterizedTest
   @CsvSource({
     "'command: sh mqbroker -n ns:9876', '2 brokers, ASYNC_FLUSH'",
-    "'command: sh mqbroker -c /c, volumes: [~/c.conf:/c]', leave flushDiskType open"
+    "'command: sh mqbroker -c /c, volumes: [~/c.conf:/c]', Not all brokers are understood"
   })
   void shouldNotOverlookABrokerBesideOneWithAFile(String service, String message)
       throws IOException {
@@ -232,13 +232,13 @@ class LintComposeTest extends ComposeFolder {
   }
 
   @Test
-  void shouldKeepTheFileOfAServiceThatExtendsAnother() throws IOException {
+  void shouldRunNothingInPlaceOfAServiceThatExtendsAnother() throws IOException {
     write("conf/c.conf", "brokerName=c\nflushDiskType=ASYNC_FLUSH\n");
     write(
         "compose.yaml",
         COMPOSE.replace("./conf/broker.conf:/etc/broker.conf", "./conf:/etc")
             + "  c: {extends: b, command: sh mqbroker -c /etc/c.conf}");
-    assertThat(deployment().flush()).isEqualTo(Flush.ASYNC);
+    assertThatThrownBy(this::deployment).hasMessageContainingAll("service c", "compose config");
   }
 
   @Test

@@ -38,10 +38,11 @@ class LintForeignFilesTest {
     write("0.conf", HARDENED);
     write("1.conf", HARDENED);
     assertThat(message(""))
-        .endsWith(
-            "Keeps acknowledged messages when one broker is killed or one machine loses power; may"
-                + " lose the last seconds when all machines lose power at once or the master is cut"
-                + " off from the others.");
+        .contains(
+            "Keeps acknowledged messages when one broker is killed, one machine loses power or one"
+                + " disk is lost. By known defects, the newest release can lose or hide"
+                + " acknowledged messages when all machines lose power at once or the master is cut"
+                + " off from the others (separated-master, truncated-synced).");
     assertThat(problems("")).isEmpty();
 
     write("2.conf", ELECTED);
@@ -85,7 +86,7 @@ class LintForeignFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "4.9.8, one broker is killed or one machine loses power;",
+    "4.9.8, 'one broker is killed, one machine loses power or one disk is lost;'",
     "5.5.0, one broker is killed;"
   })
   void shouldKnowThatASyncMasterOfReleaseFourWaits(String version, String kept) throws IOException {

@@ -173,7 +173,7 @@ class LintKubernetesTest {
   void shouldWarnOfADeployedSlaveWithoutAMaster() throws IOException {
     write(
         "all.yaml",
-        map("m.conf", "brokerName=m\nbrokerRole=SYNC_MASTER\n")
+        map("m.conf", "brokerName=m\nbrokerRole=ASYNC_MASTER\n")
             + entry("s.conf", "brokerName=s\nbrokerRole=SLAVE\nbrokerId=1\nslaveReadEnable=true\n")
             + pods("all", 2, ""));
 

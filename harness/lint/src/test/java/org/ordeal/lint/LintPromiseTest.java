@@ -45,7 +45,7 @@ class LintPromiseTest {
     assertThat(ofRole(report))
         .hasSize(finding.isEmpty() ? 0 : 1)
         .allMatch(what -> what.contains(finding));
-    assertThat(report.cluster().orElseThrow().contains("killed or one machine loses power;"))
+    assertThat(report.cluster().orElseThrow().contains("power or one disk is lost; may"))
         .isEqualTo(finding.isEmpty());
   }
 
@@ -70,6 +70,40 @@ class LintPromiseTest {
     LintReport report = new Lint(release).check(List.of(directory)).getFirst();
 
     assertThat(report.cluster().orElseThrow().contains("the master is cut off")).isEqualTo(loses);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5.3.0, controllers or DLedger would", "4.9.7, back; DLedger would"})
+  void shouldSayThatNoSlaveTakesOver(String release, String remedy) throws IOException {
+    Files.writeString(directory.resolve("0.conf"), GROUP + "brokerId=0");
+    assertThat(summary(release)).doesNotContain("No slave becomes master");
+
+    Files.writeString(directory.resolve("1.conf"), GROUP + "brokerRole=SLAVE\nbrokerId=1");
+    assertThat(summary(release)).contains("No slave becomes master", remedy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ASYNC_FLUSH, 1, power-loss:all, 'set flushDiskType=SYNC_FLUSH and inSyncReplicas=2.'",
+    "SYNC_FLUSH,  1, disk-loss:leader, 'set inSyncReplicas=2.'",
+    "SYNC_FLUSH,  2, power-loss:all, ''"
+  })
+  void shouldGiveOneRemedyAndAFaultThatCanLose(
+      String flush, int copies, String fault, String remedy) throws IOException {
+    String shared = GROUP.replace("ASYNC_FLUSH", flush) + "inSyncReplicas=" + copies;
+    Files.writeString(directory.resolve("0.conf"), shared + "\nbrokerRole=SYNC_MASTER");
+    Files.writeString(directory.resolve("1.conf"), shared + "\nbrokerRole=SLAVE\nbrokerId=1");
+
+    LintReport report = new Lint("5.1.0").check(List.of(directory)).getFirst();
+
+    assertThat(report.options()).contains(" --faults " + fault);
+    assertThat(report.cluster().orElseThrow())
+        .endsWith(remedy)
+        .matches(text -> text.contains("may lose") != remedy.isEmpty());
+  }
+
+  private String summary(String release) {
+    return new Lint(release).check(List.of(directory)).getFirst().cluster().orElseThrow();
   }
 
   private static List<String> ofRole(LintReport report) {

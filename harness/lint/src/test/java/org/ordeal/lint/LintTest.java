@@ -76,7 +76,7 @@ class LintTest {
         "'flushDiskType=sync\n"
             + "'                  | flushDiskType       | ERROR   | neither SYNC_FLUSH",
         "'brokerRole=SYNC_MASTER\nenableDLegerCommitLog=false\n"
-            + "'              | brokerRole          | NOTE    | inSyncReplicas is 1",
+            + "'              | brokerRole          | WARNING    | inSyncReplicas is 1",
         "'brokerRole=SLAVE\n"
             + "'                    | brokerRole          | ERROR   | brokerId above 0",
         "'brokerId=1\n"

@@ -32,7 +32,7 @@ class LintUnreadTest extends ComposeFolder {
   @Test
   void shouldSayNothingOfFilesThatItReadsInFull() throws IOException {
     write("compose.yaml", COMPOSE.replace("./conf", "${PWD}/conf").replace("#b", "# ${OLD}"));
-    write("pods.yaml", PODS.formatted("1"));
+    write("pods.yaml", PODS.formatted("0"));
     assertThat(report().unread()).isEmpty();
 
     write("other.yaml", "{{- if .Values.redis }}\nkind: Service\n");
@@ -71,7 +71,7 @@ class LintUnreadTest extends ComposeFolder {
   @CsvSource(
       delimiter = '|',
       value = {
-        "pods.yaml             | '{{- if .Values.broker }}\nkind: StatefulSet' | pods.yaml cannot be read",
+        "pods.yaml             | '{{- if .Values.broker }}\nkind: StatefulSet' | the file is a template",
         "broker-b.conf.j2      | brokerName={{ name }}                         | broker-b.conf.j2 cannot be read",
         "rmq-proxy.json        | '{\"port\": {{ port }} }'                     | rmq-proxy.json cannot be read",
         "compose.override.yaml | 'services:\n  broker:\n    user: root'        | docker compose config",

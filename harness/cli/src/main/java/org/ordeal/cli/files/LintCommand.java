@@ -74,11 +74,11 @@ public final class LintCommand extends Subcommand {
                     count(issues, Severity.NOTE),
                     Plurals.counted(report.files().size(), "file")));
         String advice =
-            "%s Try: ordeal run durability --faults kill:leader%s%s --like %s"
+            "%s Try: ordeal run durability%s%s --like %s"
                 .formatted(
                     hasErrors ? " That holds only once the errors are fixed." : "",
-                    system.isEmpty() ? "" : " --system " + system,
                     report.options().orElse(""),
+                    system.isEmpty() ? "" : " --system " + system,
                     named.stream().map(LintCommand::argument).collect(joining(" ")));
         report
             .cluster()

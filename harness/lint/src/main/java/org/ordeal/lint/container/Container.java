@@ -23,7 +23,16 @@ public record Container(
     String user) {
 
   /** Matches the script, but not a host such as {@code rmqbroker} or {@code mqbroker:10911}. */
-  private static final Pattern MQBROKER = Pattern.compile("(?<![\\w.-])mqbroker(?![\\w:.-])");
+  private static final Pattern MQBROKER =
+      Pattern.compile("(?<![\\w.-])mqbroker(?![\\w:.-])|\\.BrokerStartup\\b");
+
+  private static final Pattern MQNAMESRV =
+      Pattern.compile("(?<![\\w.-])mqnamesrv(?![\\w:.-])|\\.NamesrvStartup\\b|^nameserver$");
+
+  private static final Pattern MQCONTROLLER =
+      Pattern.compile("(?<![\\w.-])mqcontroller(?![\\w:.-])|^controller$");
+
+  private static final Pattern START_SCRIPT = Pattern.compile("(start|entrypoint|run)[\\w-]*\\.sh");
 
   private static final Pattern PROXY =
       Pattern.compile("(?<![\\w.-])(mqproxy|--enable-proxy)(?![\\w:.-])|^proxy$");
@@ -66,6 +75,37 @@ public record Container(
 
   /** Returns whether its name is that of a broker, and its command does not contradict that. */
   public boolean mayBeBroker(String name) {
-    return name.matches("(?i)(?!.*(proxy|export|metric|log|init)).*broker.*") && !runsOther();
+    return ContainerRole.ofName(name) == ContainerRole.BROKER && !runsOther();
+  }
+
+  /**
+   * Infers what it starts: from its command, or else from names.
+   *
+   * @param names its own name, and then that of its workload
+   */
+  public ContainerRole role(String... names) {
+    if (runsBroker()) {
+      return ContainerRole.BROKER;
+    } else if (command().anyMatch(MQNAMESRV.asPredicate())) {
+      return ContainerRole.NAMESERVER;
+    } else if (!image.isOfRocketmq()) {
+      return ContainerRole.OTHER;
+    } else if (command().anyMatch(MQCONTROLLER.asPredicate())) {
+      return ContainerRole.CONTROLLER;
+    } else if (runsProxy()) {
+      return ContainerRole.PROXY;
+    } else if (isChore() || image.role() == ContainerRole.OTHER) {
+      return ContainerRole.OTHER;
+    }
+    return Stream.concat(Stream.of(environment.getOrDefault("NODE_ROLE", "")), Stream.of(names))
+        .map(ContainerRole::ofName)
+        .reduce(ContainerRole.UNKNOWN, ContainerRole::or)
+        .or(image.role());
+  }
+
+  /** Returns whether it only runs a tool, or waits for someone who does. */
+  private boolean isChore() {
+    return (runsOther() && command().noneMatch(START_SCRIPT.asPredicate()))
+        || command().limit(1).anyMatch(program -> program.matches("sleep|tail|true"));
   }
 }

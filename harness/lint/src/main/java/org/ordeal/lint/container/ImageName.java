@@ -1,5 +1,6 @@
 package org.ordeal.lint.container;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +24,32 @@ public record ImageName(String name) {
 
   public boolean isApaches() {
     return name.matches("(.*/)?(apache|apacherocketmq)/rocketmq([:@].*)?");
+  }
+
+  /** Returns whether its name mentions RocketMQ; it may still be a tool's or a client's. */
+  public boolean isOfRocketmq() {
+    return name.toLowerCase(Locale.ROOT).contains("rocketmq");
+  }
+
+  /** Returns whether it is probably a distribution of RocketMQ, with all its servers. */
+  public boolean isOfServers() {
+    return repository().matches("(?i).*rocketmq") || !version().isEmpty();
+  }
+
+  /**
+   * Returns the role that its name suggests, as {@code rocketmq-broker} or {@code :broker-4.5.1}.
+   */
+  public ContainerRole role() {
+    if (!isOfRocketmq() || repository().matches(".*-(operator|connect|mqtt|eventbridge).*")) {
+      return ContainerRole.OTHER;
+    }
+    return ContainerRole.ofName(repository())
+        .or(ContainerRole.ofName(name.substring(name.lastIndexOf('/') + 1)));
+  }
+
+  /** Returns the last part of its path, without tag and digest. */
+  private String repository() {
+    return name.substring(name.lastIndexOf('/') + 1).replaceFirst("[:@].*", "");
   }
 
   /** Returns the version of RocketMQ in it; empty where the name has none. */

@@ -8,6 +8,9 @@ public final class PropertyValues {
   /** Default port of a NameServer. */
   public static final int NAMESRV_PORT = 9876;
 
+  /** Default port of a broker. */
+  public static final int BROKER_PORT = 10911;
+
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$\\{|\\$\\(|\\{\\{|\\$[A-Za-z_]|<[^>]+>|@\\w+@|%\\w+%");
 

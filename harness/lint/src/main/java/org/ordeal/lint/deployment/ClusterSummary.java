@@ -1,7 +1,13 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.ordeal.findings.KnownDefect;
+import org.ordeal.findings.LossForecast;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.model.configuration.Flush;
@@ -14,12 +20,27 @@ public final class ClusterSummary {
 
   private ClusterSummary() {}
 
-  /** Returns a sentence on the cluster, one on what it keeps, and one for each assumption. */
+  /** Returns sentences on the cluster, on what it keeps, on the remedy, and on each assumption. */
   public static String of(Deployment cluster) {
     if (cluster.mistake().isPresent()) {
       return "These files are no whole cluster. " + cluster.mistake().get();
     }
-    List<String> messages = new ArrayList<>(List.of(description(cluster), guarantee(cluster)));
+    LossForecast forecast = cluster.master().forecast();
+    List<String> messages = new ArrayList<>(List.of(description(cluster)));
+    messages.add(guarantee(cluster));
+    defects(forecast).ifPresent(messages::add);
+    if (cluster.features().contains(Component.PASSING_STORE)) {
+      messages.add(
+          "That holds only on persistent volumes: here a broker loses all its messages when its container is replaced.");
+    }
+    if (cluster.topology().hasFixedMaster()) {
+      messages.add(
+          "No slave becomes master, so a group takes no messages until its master is back; %s would elect one."
+              .formatted(
+                  forecast.system().release().startsWith("4.")
+                      ? "DLedger"
+                      : "controllers or DLedger"));
+    }
     if (Retention.of(cluster.master().configuration().properties()).expiresDelays()) {
       messages.add("Even without a fault, its longest delays expire before they are delivered.");
     }
@@ -29,19 +50,25 @@ public final class ClusterSummary {
               ? "After the master loses power, its slaves may stay wrong."
               : "After the master loses power, its consumers miss what only a slave has, and the slaves may stay wrong.");
     }
-    if (cluster.master().has("other-queues")) {
-      messages.add("From 5.2.0 on, a leader that was killed may serve wrong messages.");
+    if (forecast.ignoresFlushMode()) {
+      messages.add("flushDiskType has no effect in DLedger mode.");
     }
-    if (cluster.features().contains(Component.PASSING_STORE)) {
-      messages.add(
-          "That holds only on persistent volumes: here a broker loses all its messages when its container is replaced.");
-    }
+    messages.addAll(cluster.advice().sentences());
     messages.addAll(cluster.assumptions());
-    if (cluster.master().ignoresFlushMode()) {
-      messages.add(
-          "flushDiskType has no effect in DLedger mode: with SYNC_FLUSH too, a power loss of all members loses acknowledged messages.");
-    }
     return String.join(" ", messages);
+  }
+
+  /** Returns the fault that is most worth a try: one that can lose messages, if there is any. */
+  public static String faultToTry(Deployment cluster) {
+    LossForecast forecast = cluster.master().forecast();
+    if (!forecast.keeps(FaultImpact.KILL_ONE)) {
+      return "kill:leader";
+    }
+    boolean onlyDisk =
+        forecast.keeps(FaultImpact.POWER_MANY)
+            && !forecast.keeps(FaultImpact.DISK_LOST)
+            && cluster.sizes().getFirst() > 1;
+    return onlyDisk ? "disk-loss:leader" : "power-loss:all";
   }
 
   private static String description(Deployment cluster) {
@@ -61,22 +88,68 @@ public final class ClusterSummary {
             weakest.isEmpty() ? "" : " in the group with the weakest guarantee, " + weakest);
   }
 
+  /**
+   * Says what the settings keep and lose. A fault that only a defect makes harmful is in neither.
+   */
   private static String guarantee(Deployment cluster) {
-    List<String> keeps = new ArrayList<>();
-    List<String> loses = new ArrayList<>();
-    Master.CIRCUMSTANCES.forEach(
-        (impact, when) -> (cluster.master().keeps(impact) ? keeps : loses).add(when));
-    if (cluster.topology() == Topology.CONTROLLER
-        && !cluster.master().keeps(FaultImpact.FAIL_OVER)) {
-      loses.add("the master is cut off from the others");
+    LossForecast forecast = cluster.master().forecast();
+    List<FaultImpact> faults = new ArrayList<>(Master.FAULTS);
+    boolean alone = cluster.sizes().getFirst() == 1;
+    if (alone) {
+      faults.remove(FaultImpact.DISK_LOST);
     }
-    String losing = Plurals.listed(loses, "or", "");
-    if (keeps.isEmpty()) {
-      return "May lose the last seconds when %s.".formatted(losing);
+    if (cluster.topology() != Topology.CONTROLLER || forecast.keeps(FaultImpact.FAIL_OVER)) {
+      faults.remove(FaultImpact.FAIL_OVER);
     }
-    return "Keeps acknowledged messages when %s%s."
-        .formatted(
-            Plurals.listed(keeps, "or", ""),
-            loses.isEmpty() ? "" : "; may lose the last seconds when " + losing);
+    List<FaultImpact> kept = faults.stream().filter(forecast::keeps).toList();
+    List<FaultImpact> lost = faults.stream().filter(not(forecast::guarantees)).toList();
+    List<String> clauses = new ArrayList<>();
+    if (!kept.isEmpty()) {
+      clauses.add("keeps acknowledged messages when " + when(kept));
+    }
+    if (!lost.isEmpty()) {
+      clauses.add("may lose the last seconds when " + when(lost));
+    }
+    if (alone) {
+      clauses.add("loses all messages of a broker whose disk is lost");
+    }
+    String text = String.join("; ", clauses);
+    return text.isEmpty()
+        ? "Its settings allow no loss."
+        : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
+  }
+
+  /** Names the defects by which the release loses more than the settings allow. */
+  private static Optional<String> defects(LossForecast forecast) {
+    List<KnownDefect> defects = forecast.defects(Master.FAULTS);
+    if (defects.isEmpty()) {
+      return Optional.empty();
+    }
+    String release = forecast.system().release();
+    List<FaultImpact> faults =
+        Master.FAULTS.stream()
+            .filter(fault -> !forecast.defects(List.of(fault)).isEmpty())
+            .toList();
+    return Optional.of(
+        "By known defects, %s can lose or hide acknowledged messages %s (%s)."
+            .formatted(
+                release.isEmpty() ? "the newest release" : "RocketMQ " + release,
+                forecast.keeps(FaultImpact.NONE) ? "when " + when(faults) : "even without a fault",
+                defects.stream().map(KnownDefect::id).collect(joining(", "))));
+  }
+
+  private static String when(List<FaultImpact> faults) {
+    return Plurals.listed(faults.stream().map(ClusterSummary::when).toList(), "or", "");
+  }
+
+  private static String when(FaultImpact fault) {
+    return switch (fault) {
+      case KILL_ONE -> "one broker is killed";
+      case POWER_ONE -> "one machine loses power";
+      case POWER_MANY -> "all machines lose power at once";
+      case DISK_LOST -> "one disk is lost";
+      case FAIL_OVER -> "the master is cut off from the others";
+      default -> throw new IllegalArgumentException("No summary covers " + fault);
+    };
   }
 }

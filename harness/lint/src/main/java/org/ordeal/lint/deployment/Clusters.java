@@ -26,7 +26,17 @@ public final class Clusters {
    * @param release the one that was asked for, or else that of the images
    */
   public record ClusterFiles(
-      List<PropertyLines> files, List<String> unread, boolean hasProxy, Release release) {}
+      List<PropertyLines> files,
+      List<String> unread,
+      boolean hasProxy,
+      WorkloadAudit.Result workloads,
+      Release release) {
+
+    /** Returns the brokers of this cluster whose configuration is not known. */
+    public List<UnreadWorkload> missing() {
+      return workloads.missing();
+    }
+  }
 
   /**
    * Reads files and folders as a release does.
@@ -37,7 +47,8 @@ public final class Clusters {
   public static List<ClusterFiles> read(List<Path> paths, Release release) {
     ConfigurationFiles reader = new ConfigurationFiles(release.keys());
     List<ClusterFiles> clusters = new ArrayList<>();
-    List<List<PropertyLines>> sorted = sort(reader.read(paths), paths);
+    List<PropertyLines> all = reader.read(paths);
+    List<List<PropertyLines>> sorted = sort(all, paths);
     Optional<String> unused = reader.unused(sorted);
     for (List<PropertyLines> written : sorted) {
       List<String> named = Assumptions.imageVersions(written).toList();
@@ -48,8 +59,10 @@ public final class Clusters {
       List<PropertyLines> files =
           written.stream().map(own::trimmed).map(reader::withAccess).toList();
       List<String> unread = new ArrayList<>(reader.unread(files));
+      WorkloadAudit.Result workloads = reader.audit(all).of(files);
+      workloads.doubtful().forEach(workload -> unread.add(workload.text()));
       unused.ifPresent(unread::add);
-      clusters.add(new ClusterFiles(files, unread, reader.hasProxy(files), own));
+      clusters.add(new ClusterFiles(files, unread, reader.hasProxy(files), workloads, own));
     }
     return clusters;
   }

@@ -22,6 +22,7 @@ import org.ordeal.lint.container.ComposeHosts;
 import org.ordeal.lint.container.ComposeHosts.ComposeService;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.ContainerLimits;
+import org.ordeal.lint.container.ContainerRole;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.ImageName;
@@ -67,14 +68,22 @@ record ComposeServices(Manifest manifest, YamlValue document) {
   private void service(String name, YamlValue service) {
     Container container = container(service);
     manifest.containers.add(container);
-    boolean ofRocketmq = container.image().name().contains("rocketmq");
+    ContainerRole role = role(name, service, container);
     // A file that overrides or extends another declares only a part of a service.
+    boolean borrows = service.at("extends").isPresent() || service.at("volumes_from").isPresent();
     boolean whole =
-        (service.at("image").isPresent() || service.at("build").isPresent())
-            && !service.at("extends").isPresent()
-            && !service.at("volumes_from").isPresent();
-    if (whole && (container.runsBroker() || (ofRocketmq && container.mayBeBroker(name)))) {
-      broker(name, service, container);
+        (service.at("image").isPresent() || service.at("build").isPresent()) && !borrows;
+    int replicas = service.at("deploy", "replicas").count(service.at("scale").count(1));
+    Workload workload =
+        new Workload(Workload.SERVICE, name, lineOf(name), role, container.image(), replicas);
+    if (whole || borrows) {
+      manifest.workloads.add(workload);
+    }
+    if (whole && role == ContainerRole.UNKNOWN) {
+      broker(workload, service, container);
+    }
+    if (whole && role == ContainerRole.BROKER) {
+      broker(workload, service, container);
     } else if (container.runsOther()) {
       List<FileMount> mounts = mounts(service);
       mounts.forEach(mount -> manifest.companionFiles.add(mount.source()));
@@ -85,9 +94,38 @@ record ComposeServices(Manifest manifest, YamlValue document) {
     } else if (!whole) {
       manifest.partialServices.add(name);
     } else if (service.at("volumes").isPresent()
-        && (ofRocketmq || service.at("build").isPresent())) {
+        && (container.image().isOfRocketmq() || service.at("build").isPresent())) {
       manifest.partialServices.add("");
     }
+  }
+
+  private static ContainerRole role(String name, YamlValue service, Container container) {
+    boolean unnamedImage = container.image().name().isEmpty();
+    if (unnamedImage && service.at("extends").isPresent() && container.mayBeBroker(name)) {
+      return ContainerRole.BROKER;
+    }
+    Set<Integer> ports =
+        ports(service).stream().map(port -> Integer.valueOf(port.group(2))).collect(toSet());
+    ContainerRole byPort =
+        ports.contains(PropertyValues.BROKER_PORT)
+            ? ContainerRole.BROKER
+            : ports.contains(PropertyValues.NAMESRV_PORT)
+                ? ContainerRole.NAMESERVER
+                : ContainerRole.UNKNOWN;
+    if (service.at("build").isPresent()
+        && byPort == ContainerRole.BROKER
+        && !container.runsOther()) {
+      return byPort;
+    }
+    return container.role(name, service.at("container_name").text()).or(byPort);
+  }
+
+  private int lineOf(String service) {
+    return document.at("services").keys().stream()
+        .filter(key -> key.text().equals(service))
+        .mapToInt(YamlValue::line)
+        .findFirst()
+        .orElse(0);
   }
 
   /**
@@ -179,14 +217,15 @@ record ComposeServices(Manifest manifest, YamlValue document) {
         : onDisk(source);
   }
 
-  private void broker(String name, YamlValue service, Container container) {
+  private void broker(Workload workload, YamlValue service, Container container) {
+    String name = workload.name();
     Map<String, String> variables = manifest.settingsIn(container.environment());
     List<FileMount> mounts = mounts(service);
     BrokerPods pods =
         new BrokerPods(
             new BrokerPods.Declaration(
                 BrokerPods.Platform.COMPOSE, manifest.name(), name, limits(service, container)),
-            OptionalInt.of(1),
+            OptionalInt.of(workload.replicas()),
             container.mayRunAny(mounts.stream().map(FileMount::target))
                 ? BrokerLaunch.byScript(container.image())
                 : BrokerLaunch.of(
@@ -201,6 +240,7 @@ record ComposeServices(Manifest manifest, YamlValue document) {
     manifest.mention(container);
     manifest.add(
         new Reader(manifest, pods, sources, mounts, Set.of(), container.command().toList()),
+        workload.role(),
         List.of(service.at("entrypoint"), service.at("command")),
         service.at("environment").fields());
   }

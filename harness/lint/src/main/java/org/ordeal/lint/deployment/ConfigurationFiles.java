@@ -18,8 +18,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ordeal.history.text.StableJson;
 import org.ordeal.lint.container.Container;
+import org.ordeal.lint.container.ContainerRole;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines.Property;
+import org.ordeal.lint.deployment.YamlDocuments.TemplateException;
 import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
@@ -51,6 +53,13 @@ final class ConfigurationFiles {
   private static final Path STANDARD_INPUT = Path.of("-");
 
   private static final Pattern MANIFEST = Pattern.compile("(?m)^(apiVersion: |services:\\s*$)");
+
+  private static final Pattern WORKLOAD =
+      Pattern.compile(
+          "(?m)^\\W?(services:|kind: *(StatefulSet|Deployment|DaemonSet|Pod|Broker)\\b)");
+
+  private static final Pattern OF_CLUSTER =
+      Pattern.compile("(?i)image.*rocketmq|\\bmqbroker\\b|\\b(brokerName|flushDiskType) *=");
 
   /** RocketMQ takes the first two keys only from the JVM. Paths and passwords are not needed. */
   private static final Pattern TLS =
@@ -85,14 +94,14 @@ final class ConfigurationFiles {
     List<PropertyLines> files = new ArrayList<>();
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
-        long before = manifests.readers().count();
+        long before = declaredBrokers();
         List<PropertyLines> found = folder(path, paths);
         if (found.isEmpty() && Files.exists(path.resolve("Chart.yaml"))) {
           throw new UsageException(
               "The folder %s is a Helm chart: render it first, with 'helm template'."
                   .formatted(path));
         }
-        if (found.isEmpty() && manifests.readers().count() == before) {
+        if (found.isEmpty() && declaredBrokers() == before) {
           throw nothingIn(path);
         }
         files.addAll(found);
@@ -112,6 +121,7 @@ final class ConfigurationFiles {
           .filter(file -> file.kind() != ServerKind.BROKER && ofRocketmq(file))
           .forEach(files::add);
     }
+    manifests.adoptCandidates();
     files.removeIf(
         file ->
             paths.stream().noneMatch(path -> path.toString().equals(file.name()))
@@ -120,18 +130,27 @@ final class ConfigurationFiles {
         manifests.brokersWithoutFile(
             files.stream().noneMatch(file -> file.kind() == ServerKind.BROKER)));
     if (files.isEmpty()) {
-      throw manifests
-          .readers()
+      throw audit(files).of(files).missing().stream()
           .findFirst()
-          .map(
-              reader ->
-                  new UsageException(
-                      "Cannot lint %s: the file that %s reads is not at hand; copy it from a running container."
-                          .formatted(reader.pods().manifest(), reader.pods().name())))
+          .map(unread -> new UsageException("Cannot lint " + unread.text()))
           .orElseGet(() -> nothingIn(paths.getFirst()));
     }
     files.forEach(ConfigurationFiles::refuseTemplate);
     return files.stream().map(manifests::complete).toList();
+  }
+
+  private long declaredBrokers() {
+    return manifests.readers().count()
+        + manifests.templates().size()
+        + manifests.all().stream()
+            .flatMap(manifest -> manifest.workloads.stream())
+            .filter(Workload::mayBeBroker)
+            .count();
+  }
+
+  /** Returns the account of the workloads, given all files that {@link #read} has returned. */
+  WorkloadAudit audit(List<PropertyLines> files) {
+    return new WorkloadAudit(manifests, files);
   }
 
   private UsageException nothingIn(Path path) {
@@ -189,19 +208,29 @@ final class ConfigurationFiles {
         return file(path);
       }
       manifest = new Manifest(path.toString(), text, keys);
-    } catch (UsageException | IOException unreadable) {
+    } catch (TemplateException | IOException unreadable) {
+      return leaveOut(path, text);
+    } catch (UsageException broken) {
+      if (OF_CLUSTER.matcher(text).find() && !path.toString().endsWith(".json")) {
+        throw broken; // Without this file, the others would describe another cluster.
+      }
       return leaveOut(path, text);
     }
     return configMaps(manifest);
   }
 
   private List<PropertyLines> leaveOut(Path path, String text) {
-    if (Manifest.OF_ROCKETMQ.matcher(path.getFileName() + text).find()) {
+    if (!Manifest.OF_ROCKETMQ.matcher(path.getFileName() + text).find()) {
+      return List.of();
+    }
+    if (WORKLOAD.matcher(text).find() && text.matches("(?s).*\\{[{%].*")) {
+      manifests.addTemplate(path);
+    } else {
       leftOut.add(
           "%s cannot be read, and is left out: if it is a template, give the rendered file."
               .formatted(path));
-      unused.remove(path);
     }
+    unused.remove(path);
     return List.of();
   }
 
@@ -249,7 +278,11 @@ final class ConfigurationFiles {
         || manifests
             .of(files)
             .flatMap(one -> one.containers.stream())
-            .anyMatch(Container::runsProxy);
+            .anyMatch(Container::runsProxy)
+        || manifests
+            .of(files)
+            .flatMap(manifest -> manifest.workloads.stream())
+            .anyMatch(workload -> workload.role() == ContainerRole.PROXY);
   }
 
   private void refuseForeign(PropertyLines file) {
@@ -302,7 +335,7 @@ final class ConfigurationFiles {
       return List.of(file);
     } catch (IOException e) {
       throw new UsageException("Cannot read %s: %s.".formatted(path, e.getMessage()), e);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | TemplateException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }
   }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.ordeal.findings.Advice;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.Clusters.ClusterFiles;
 import org.ordeal.model.configuration.Configuration;
@@ -35,6 +36,7 @@ import org.ordeal.model.failure.UsageException;
  *
  * @param groups the weakest first, then those that can share a run with it
  * @param nameServers number of name servers; 0 where no file tells it
+ * @param controllers number of the controllers' containers; 0 where no manifest tells it
  * @param nodes gives the files to the nodes of a run
  * @param assumptions what is assumed because the files do not say it, a sentence each
  * @param features what it has beside brokers, NameServers and controllers with lasting stores
@@ -42,6 +44,7 @@ import org.ordeal.model.failure.UsageException;
 public record Deployment(
     List<GroupFiles> groups,
     int nameServers,
+    int controllers,
     NodeFiles nodes,
     List<String> assumptions,
     Set<Component> features) {
@@ -81,6 +84,11 @@ public record Deployment(
                     && Master.BY_GUARANTEE.compare(one.master(), master()) == 0);
   }
 
+  /** Returns the remedy for the losses that the summary names. */
+  public Advice advice() {
+    return Advice.of(master().forecast(), sizes().getFirst(), Master.FAULTS);
+  }
+
   public Topology topology() {
     return master().configuration().topology();
   }
@@ -97,20 +105,23 @@ public record Deployment(
     if (topology() != Topology.CONTROLLER) {
       return 0;
     }
-    Map<String, String> controllers = master().controllers();
+    Map<String, String> settings = master().controllers();
     String peers =
-        ControllerType.of(controllers) == ControllerType.JRAFT
-            ? controllers.getOrDefault("jRaftInitConf", "").replace(',', ';')
-            : controllers.getOrDefault("controllerDLegerPeers", "");
+        ControllerType.of(settings) == ControllerType.JRAFT
+            ? settings.getOrDefault("jRaftInitConf", "")
+            : settings.getOrDefault("controllerDLegerPeers", "");
     return IntStream.of(count(master().file().text("controllerAddr")), count(peers))
         .filter(known -> known > 0)
         .min()
-        .orElse(0);
+        .orElse(controllers);
   }
 
-  /** Returns the length of a list of addresses; 0 where one placeholder may stand for all. */
+  /**
+   * Returns the length of a list of addresses; 0 where one placeholder may stand for all. An
+   * address behind a comma is meant to count, and lint reports the comma as an error.
+   */
   private static int count(String addresses) {
-    int entries = addresses.strip().split(";").length;
+    int entries = addresses.strip().split("[;,]").length;
     return addresses.isBlank() || (entries == 1 && PropertyValues.isPlaceholder(addresses))
         ? 0
         : entries;
@@ -180,7 +191,8 @@ public record Deployment(
    * @param version the version of RocketMQ that reads them; empty for any
    * @param size brokers that the user wants in each group; 0 for those of the files
    * @throws UsageException where one is missing or unreadable, none is a broker's, they describe
-   *     several clusters, or a template leaves topology or flush mode open
+   *     several clusters, a workload of brokers is not understood, or a template leaves topology or
+   *     flush mode open
    */
   public static Deployment read(List<Path> paths, String version, int size) {
     ClusterFiles cluster = only(paths, new Release(KnownKeys.load(), version));
@@ -198,6 +210,10 @@ public record Deployment(
     }
 
     List<ClusterFiles> clusters = Clusters.read(paths, release);
+    List<UnreadWorkload> missing = clusters.getFirst().missing();
+    if (!missing.isEmpty()) {
+      throw new UsageException("Cannot run " + missing.getFirst().text());
+    }
     if (clusters.size() > 1) {
       throw new UsageException(
           "The files describe %d clusters; name the files of one of them: %s."
@@ -290,9 +306,15 @@ public record Deployment(
     if (cluster.hasProxy()) {
       features.add(Component.PROXY);
     }
-    int servers = nameServers(files, weakest.master().file());
+    int servers = nameServers(files, weakest.master().file(), cluster.workloads().nameServers());
     return Optional.of(
-        new Deployment(groups, servers, new NodeFiles(release, read), assumed, features));
+        new Deployment(
+            groups,
+            servers,
+            cluster.workloads().controllers(),
+            new NodeFiles(release, read),
+            assumed,
+            features));
   }
 
   /** Returns the settings of the controllers; any of them may lead, and elect uncleanly. */
@@ -322,11 +344,12 @@ public record Deployment(
         .orElse(Map.of());
   }
 
-  private static int nameServers(List<PropertyLines> files, PropertyLines master) {
+  private static int nameServers(List<PropertyLines> files, PropertyLines master, int containers) {
     int dialled = count(master.value("namesrvAddr", ""));
     // A NameServer that the brokers do not dial does not know them.
     return dialled > 0
         ? dialled
-        : (int) files.stream().filter(f -> f.kind() == ServerKind.NAMESRV).count();
+        : Math.max(
+            containers, (int) files.stream().filter(f -> f.kind() == ServerKind.NAMESRV).count());
   }
 }

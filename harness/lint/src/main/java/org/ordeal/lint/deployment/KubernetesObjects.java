@@ -3,16 +3,19 @@ package org.ordeal.lint.deployment;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.ContainerLimits;
+import org.ordeal.lint.container.ContainerRole;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.ImageName;
@@ -47,7 +50,7 @@ final class KubernetesObjects {
   }
 
   void read(YamlValue object) {
-    String name = object.at("metadata", "name").text();
+    String name = nameOf(object);
     object
         .at("data")
         .fields()
@@ -63,14 +66,44 @@ final class KubernetesObjects {
     if (kind.equals("StatefulSet")) {
       sets.add(new PodSet(name, spec.at("serviceName").text(), spec.at("replicas").count(1)));
     }
+    YamlValue pod = spec.at("template", "spec");
+    String api = object.at("apiVersion").text();
     switch (kind) {
-      case "StatefulSet", "Deployment", "ReplicaSet", "DaemonSet" ->
-          pods(object, spec.at("replicas").count(1), spec.at("template", "spec"));
+      case "", "ConfigMap", "Job", "CronJob", "CustomResourceDefinition" -> {}
       case "Pod" -> pods(object, 1, spec);
-      case "Broker" -> operatorResource(name, spec);
       case "Service" -> service(name, namespace(object), spec);
-      default -> {}
+      // Knative and others have a resource of this name too.
+      case String _ when kind.equals("Broker") && (api.isEmpty() || api.contains("rocketmq")) ->
+          operatorResource(object);
+      case String _ when pod.at("containers").isPresent() ->
+          pods(object, spec.at("replicas").count(1), pod);
+      case String _ when kind.endsWith("List") -> {}
+      default -> otherResource(object);
     }
+  }
+
+  /** Records a resource from which some controller may make pods of RocketMQ. */
+  private void otherResource(YamlValue object) {
+    ContainerRole ofKind = ContainerRole.ofName(object.at("kind").text());
+    YamlValue spec = object.at("spec");
+    int size = spec.at("size").count(spec.at("replicas").count(1));
+    object
+        .textsAtAnyDepth("(?i).*image|repository|chart")
+        .map(ImageName::new)
+        .filter(ImageName::isOfRocketmq)
+        .map(image -> workload(object, nameOf(object), ofKind.or(image.role()), image, size))
+        .min(Comparator.comparing(workload -> !workload.mayBeBroker()))
+        .ifPresent(manifest.workloads::add);
+  }
+
+  private static String nameOf(YamlValue object) {
+    return object.at("metadata", "name").text();
+  }
+
+  private static Workload workload(
+      YamlValue object, String name, ContainerRole role, ImageName image, int replicas) {
+    YamlValue kind = object.at("kind");
+    return new Workload(kind.text(), name, kind.line(), role, image, replicas);
   }
 
   private static String namespace(YamlValue object) {
@@ -96,15 +129,58 @@ final class KubernetesObjects {
         .forEach(one -> manifest.mention(container(one, pod)));
     List<YamlValue> containers = pod.at("containers").items();
     containers.forEach(one -> manifest.containers.add(container(one, pod)));
-    Stream.concat(
-            containers.stream().filter(one -> runsBroker(one, pod)),
-            containers.stream()
-                .filter(one -> container(one, pod).mayBeBroker(one.at("name").text())))
-        .findFirst()
-        .ifPresent(broker -> brokers(object, replicas, pod, broker));
+    List<YamlValue> brokers = brokersAmong(object, pod);
+    for (YamlValue declared : containers) {
+      Container container = container(declared, pod);
+      ContainerRole role = role(object, declared, pod);
+      if (brokers.contains(declared)) {
+        String name = nameOf(object) + (brokers.size() > 1 ? "-" + declared.at("name").text() : "");
+        boolean sure = role != ContainerRole.UNKNOWN;
+        Workload workload =
+            workload(object, name, sure ? ContainerRole.BROKER : role, container.image(), replicas);
+        // Other software has containers named broker too.
+        if (container.image().isOfRocketmq() || role == ContainerRole.BROKER) {
+          manifest.workloads.add(workload);
+        }
+        brokers(object, workload, pod, declared);
+      } else if (role != ContainerRole.BROKER && role != ContainerRole.UNKNOWN) {
+        manifest.workloads.add(workload(object, nameOf(object), role, container.image(), replicas));
+      }
+    }
   }
 
-  private void brokers(YamlValue object, int replicas, YamlValue pod, YamlValue broker) {
+  /** Returns the containers that start a broker, or else the one that most probably does. */
+  private static List<YamlValue> brokersAmong(YamlValue object, YamlValue pod) {
+    List<YamlValue> all = pod.at("containers").items();
+    List<YamlValue> certain = all.stream().filter(c -> container(c, pod).runsBroker()).toList();
+    if (!certain.isEmpty()) {
+      return certain;
+    }
+    return Stream.<Predicate<YamlValue>>of(
+            container -> listensAt(container, PropertyValues.BROKER_PORT),
+            container -> container(container, pod).mayBeBroker(container.at("name").text()),
+            container -> role(object, container, pod) == ContainerRole.BROKER,
+            container -> role(object, container, pod) == ContainerRole.UNKNOWN)
+        .flatMap(sign -> all.stream().filter(sign))
+        .limit(1)
+        .toList();
+  }
+
+  private static ContainerRole role(YamlValue object, YamlValue container, YamlValue pod) {
+    if (listensAt(container, PropertyValues.BROKER_PORT)) {
+      return ContainerRole.BROKER;
+    }
+    boolean ofNameServer = listensAt(container, PropertyValues.NAMESRV_PORT);
+    return container(container, pod)
+        .role(container.at("name").text(), nameOf(object))
+        .or(ofNameServer ? ContainerRole.NAMESERVER : ContainerRole.UNKNOWN);
+  }
+
+  private static boolean listensAt(YamlValue container, int port) {
+    return container.at("ports").each("containerPort").anyMatch(String.valueOf(port)::equals);
+  }
+
+  private void brokers(YamlValue object, Workload workload, YamlValue pod, YamlValue broker) {
     Container container = container(broker, pod);
     Map<String, String> variables = manifest.settingsIn(container.environment());
     // An init container may write the file that the broker reads.
@@ -119,11 +195,8 @@ final class KubernetesObjects {
     BrokerPods pods =
         new BrokerPods(
             new Declaration(
-                Platform.KUBERNETES,
-                manifest.name(),
-                object.at("metadata", "name").text(),
-                limits(broker, pod)),
-            OptionalInt.of(replicas),
+                Platform.KUBERNETES, manifest.name(), workload.name(), limits(broker, pod)),
+            OptionalInt.of(workload.replicas()),
             launch,
             variables,
             volumes(broker, pod),
@@ -134,12 +207,18 @@ final class KubernetesObjects {
     broker.at("env").items().forEach(one -> values.put(one.at("name").text(), one.at("value")));
     manifest.add(
         reader(pods, broker, pod.at("volumes")),
+        workload.role(),
         List.of(broker.at("command"), broker.at("args")),
         values);
   }
 
   /** Reads the custom resource of Apache's operator: the numbers of masters and of their slaves. */
-  private void operatorResource(String set, YamlValue spec) {
+  private void operatorResource(YamlValue object) {
+    String set = nameOf(object);
+    YamlValue spec = object.at("spec");
+    ImageName image = new ImageName(spec.at("brokerImage").text());
+    manifest.workloads.add(
+        workload(object, set, ContainerRole.BROKER, image, spec.at("size").count(1)));
     manifest.mention(Stream.of("brokerName", "brokerId", "namesrvAddr", "controllerAddr"));
     boolean persistent = !spec.at("storageMode").text().equalsIgnoreCase("EmptyDir");
     Volumes store =
@@ -150,6 +229,9 @@ final class KubernetesObjects {
         // The start script of the operator's image replaces these two lines of the file.
         variables.put("brokerName", set + "-" + group);
         variables.put("brokerId", String.valueOf(id));
+        if (!spec.at("nameServers").text().isEmpty()) {
+          variables.putIfAbsent("namesrvAddr", spec.at("nameServers").text());
+        }
         if (spec.at("clusterMode").text().equals("CONTROLLER")) {
           variables.put("enableControllerMode", "true");
         } else if (id > 0) {
@@ -160,7 +242,7 @@ final class KubernetesObjects {
                 new Declaration(
                     Platform.KUBERNETES, manifest.name(), set, limits(spec, YamlValue.ABSENT)),
                 OptionalInt.of(1),
-                BrokerLaunch.byScript(new ImageName(spec.at("brokerImage").text())),
+                BrokerLaunch.byScript(image),
                 variables,
                 store,
                 Hosts.UNKNOWN);
@@ -204,11 +286,6 @@ final class KubernetesObjects {
           variable.at("valueFrom").isPresent() ? "${" + name + "}" : variable.at("value").text());
     }
     return environment;
-  }
-
-  private static boolean runsBroker(YamlValue container, YamlValue pod) {
-    return container.at("ports").each("containerPort").anyMatch("10911"::equals)
-        || container(container, pod).runsBroker();
   }
 
   private Reader reader(BrokerPods pods, YamlValue container, YamlValue volumes) {

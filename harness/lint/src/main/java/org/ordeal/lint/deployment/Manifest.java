@@ -2,7 +2,6 @@ package org.ordeal.lint.deployment;
 
 import static java.util.stream.Collectors.toMap;
 
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,15 +16,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.Container;
+import org.ordeal.lint.container.ContainerRole;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.failure.UsageException;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.Node;
 
 /** The embedded files and the brokers in one file of Kubernetes objects, or one Compose file. */
 final class Manifest {
@@ -47,9 +42,6 @@ final class Manifest {
   private static final Pattern OVERLAY =
       Pattern.compile(
           "(?m)^(patches\\w*|replicas|replacements|images|components|configMapGenerator):");
-
-  /** Limit on YAML aliases: each service of a Compose file may refer to the same few anchors. */
-  private static final int MAX_ALIASES = 1_000;
 
   /**
    * A file in a ConfigMap, or in the {@code configs} of Compose.
@@ -90,6 +82,11 @@ final class Manifest {
   private final Map<String, String> keysByVariable;
   final List<Embedded> embedded = new ArrayList<>();
   final List<Reader> readers = new ArrayList<>();
+
+  /** Containers that may start anything; they are brokers if they mount a broker's file. */
+  final List<Reader> candidates = new ArrayList<>();
+
+  final List<Workload> workloads = new ArrayList<>();
   private final Set<String> words = new HashSet<>();
   final KubernetesObjects objects;
 
@@ -109,6 +106,7 @@ final class Manifest {
    * Reads objects, also in lists of them.
    *
    * @throws UsageException if the text is no YAML
+   * @throws YamlDocuments.TemplateException if it is a template
    */
   Manifest(String name, String text, KnownKeys keys) {
     this.name = name;
@@ -118,20 +116,10 @@ final class Manifest {
             .sorted()
             .collect(toMap(Manifest::normalize, key -> key, (first, _) -> first));
     objects = new KubernetesObjects(this);
-    LoaderOptions options = new LoaderOptions();
-    options.setMaxAliasesForCollections(MAX_ALIASES);
-    try {
-      for (Node node : new Yaml(new SafeConstructor(options)).composeAll(new StringReader(text))) {
-        YamlValue document = new YamlValue(node);
-        objects.read(document);
-        document.at("items").items().forEach(objects::read);
-        new ComposeServices(this, document).read();
-      }
-    } catch (YAMLException e) {
-      throw new UsageException(
-          "Cannot lint %s: it is no YAML. A Helm chart has to be rendered first, with 'helm template'."
-              .formatted(name),
-          e);
+    for (YamlValue document : new YamlDocuments(name, text).read()) {
+      objects.read(document);
+      document.at("items").items().forEach(objects::read);
+      new ComposeServices(this, document).read();
     }
   }
 
@@ -148,7 +136,7 @@ final class Manifest {
     if (readers.isEmpty() && !OF_ROCKETMQ.matcher(text).find()) {
       return Optional.empty();
     }
-    if (text.lines().noneMatch(line -> line.startsWith("services:"))) {
+    if (text.lines().noneMatch(line -> line.matches("\ufeff?services:.*"))) {
       return Optional.of(message.formatted(name, "the rendered file"))
           .filter(_ -> UNRESOLVED_OBJECT.matcher(text).find());
     }
@@ -167,17 +155,28 @@ final class Manifest {
   /**
    * Adds a reader, with the files that its command writes.
    *
+   * @param role {@code UNKNOWN} for one of the {@link #candidates}
    * @param command its entry point and its arguments
    */
-  void add(Reader reader, List<YamlValue> command, Map<String, YamlValue> variables) {
-    String map = name.replace('/', ' ') + "#" + readers.size();
+  void add(
+      Reader reader,
+      ContainerRole role,
+      List<YamlValue> command,
+      Map<String, YamlValue> variables) {
+    String map = name.replace('/', ' ') + "#" + (readers.size() + candidates.size());
     List<Embedded> written = WrittenFiles.of(map, reader.pods().name(), command, variables);
     embedded.addAll(written);
     Set<String> sources = new HashSet<>(reader.sources());
     written.forEach(text -> sources.add(text.source()));
-    readers.add(
-        new Reader(
-            this, reader.pods(), sources, reader.mounts(), reader.variableMaps(), reader.hints()));
+    (role == ContainerRole.UNKNOWN ? candidates : readers)
+        .add(
+            new Reader(
+                this,
+                reader.pods(),
+                sources,
+                reader.mounts(),
+                reader.variableMaps(),
+                reader.hints()));
   }
 
   /** Records the keys that the command or the environment of a container names. */

@@ -30,6 +30,46 @@ final class Manifests {
   private final List<Manifest> manifests = new ArrayList<>();
   private final FileLocator locator = new FileLocator(manifests);
   private final Map<Manifest, List<String>> scripts = new LinkedHashMap<>();
+  private final List<UnreadWorkload> templates = new ArrayList<>();
+
+  List<Manifest> all() {
+    return List.copyOf(manifests);
+  }
+
+  /** Returns the templates that may declare brokers. */
+  List<UnreadWorkload> templates() {
+    return List.copyOf(templates);
+  }
+
+  void addTemplate(Path path) {
+    templates.add(
+        new UnreadWorkload(
+            path.toString(),
+            0,
+            "the workload",
+            "the file is a template",
+            "Give the rendered file, or " + UnreadWorkload.PLAIN_FILES));
+  }
+
+  /** Takes a container for a broker if it mounts a broker's file that no other broker reads. */
+  void adoptCandidates() {
+    List<LocatedFile> taken = readers().flatMap(reader -> locator.read(reader).stream()).toList();
+    for (Manifest manifest : manifests) {
+      manifest.candidates.stream()
+          .filter(candidate -> mountedFiles(candidate).anyMatch(file -> !taken.contains(file)))
+          .forEach(manifest.readers::add);
+    }
+  }
+
+  /** Returns the brokers' files that a container mounts and may read. */
+  Stream<LocatedFile> mountedFiles(Reader reader) {
+    return locator.read(reader).stream().filter(file -> file.isMountedBy(reader));
+  }
+
+  /** Returns whether brokers read one of the given files, or need none. */
+  boolean hasKnownSettings(Reader reader) {
+    return !locator.read(reader).isEmpty() || needsNoFile(reader, completed(reader));
+  }
 
   void add(Manifest manifest) {
     manifests.add(manifest);
@@ -57,7 +97,7 @@ final class Manifests {
     return manifests.stream()
         .filter(
             one ->
-                Stream.of(one.containers, one.readers, one.embedded, one.objects.services)
+                Stream.of(one.containers, one.workloads, one.embedded, one.objects.services)
                     .anyMatch(all -> !all.isEmpty()))
         .map(Manifest::name);
   }
@@ -79,6 +119,12 @@ final class Manifests {
     List<BrokerPods> pods = files.stream().flatMap(file -> file.pods().stream()).toList();
     List<String> unread = new ArrayList<>();
     of(files).forEach(manifest -> manifest.unread().ifPresent(unread::add));
+    of(files)
+        .flatMap(manifest -> manifest.workloads.stream())
+        .filter(workload -> workload.kind().equals("DaemonSet") && workload.mayBeBroker())
+        .map(Workload::name)
+        .map("The DaemonSet %s has a broker on each machine; one is assumed."::formatted)
+        .forEach(unread::add);
     pods.stream()
         .filter(one -> one.launch().start() == Start.SCRIPT)
         .map(BrokerPods::name)
@@ -94,7 +140,8 @@ final class Manifests {
   /** Returns the files on disk that brokers read or get, and that were not added. */
   List<Path> missingFiles() {
     return missing(
-        readers()
+        Stream.concat(
+                readers(), manifests.stream().flatMap(manifest -> manifest.candidates.stream()))
             .flatMap(
                 reader ->
                     Stream.concat(
@@ -116,9 +163,8 @@ final class Manifests {
   }
 
   /**
-   * Returns a file for each set of brokers that reads none of the given files, unless it may be
-   * another variant of their cluster. It is empty for brokers that need none, and leaves the flush
-   * mode of others open.
+   * Returns a file for each set of brokers that needs none of the given files, unless it may be
+   * another variant of their cluster.
    *
    * @param noFiles whether no broker's file was given
    */
@@ -128,8 +174,8 @@ final class Manifests {
       Map<String, PropertyLines> sets = new LinkedHashMap<>();
       for (Reader reader : manifest.readers) {
         BrokerPods pods = completed(reader);
-        boolean needsNone = needsNoFile(reader, pods);
         if (locator.read(reader).isEmpty()
+            && needsNoFile(reader, pods)
             && isOfRocketmq(pods)
             && hasKnownNeighbour(manifest, pods, noFiles)) {
           var shipped = pods.launch().image().sample(pods.launch().file()).orElse(Map.of());
@@ -140,7 +186,7 @@ final class Manifests {
                       List.of(),
                       List.of(),
                       List.of())
-                  .with(needsNone ? shipped : Map.of("flushDiskType", "${flushDiskType}"))
+                  .with(shipped)
                   .readBy(
                       List.of(
                           lacksFile(reader) ? pods.launched(pods.launch().ofOtherFile()) : pods));
@@ -156,8 +202,7 @@ final class Manifests {
   }
 
   private static boolean isOfRocketmq(BrokerPods pods) {
-    return pods.launch().start() != Start.SCRIPT
-        || pods.launch().image().name().contains("rocketmq");
+    return pods.launch().start() != Start.SCRIPT || pods.launch().image().isOfRocketmq();
   }
 
   /** Returns whether the configuration of these brokers, or of a nearby broker, is known. */

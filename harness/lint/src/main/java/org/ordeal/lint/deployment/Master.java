@@ -1,20 +1,19 @@
 package org.ordeal.lint.deployment;
 
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.findings.KnownDefects;
+import org.ordeal.findings.LossForecast;
 import org.ordeal.model.configuration.Configuration;
-import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.verdict.guarantee.FaultImpact;
-import org.ordeal.verdict.guarantee.Guarantees;
 
 /**
  * A broker that may acknowledge messages, and what it keeps of them. A run holds it to its whole
- * guarantee; {@link #keeps} leaves out what the release is known to break.
+ * guarantee; {@link #forecast} also knows what the release breaks.
  *
  * @param configuration as the release reads the file
  * @param controllers the properties of the first NameServer and the first controller
@@ -25,19 +24,19 @@ public record Master(
     SystemTraits system,
     Map<String, String> controllers) {
 
-  /** The faults that a summary covers, with the words for each. */
-  static final Map<FaultImpact, String> CIRCUMSTANCES =
-      Collections.unmodifiableMap(
-          new TreeMap<>(
-              Map.of(
-                  FaultImpact.KILL_ONE, "one broker is killed",
-                  FaultImpact.POWER_ONE, "one machine loses power",
-                  FaultImpact.POWER_MANY, "all machines lose power at once")));
+  /** The faults that a summary covers. */
+  static final List<FaultImpact> FAULTS =
+      List.of(
+          FaultImpact.KILL_ONE,
+          FaultImpact.POWER_ONE,
+          FaultImpact.POWER_MANY,
+          FaultImpact.DISK_LOST,
+          FaultImpact.FAIL_OVER);
 
   /** Puts the master that guarantees least first. */
   static final Comparator<Master> BY_GUARANTEE =
       Comparator.<Master>comparingLong(
-              master -> CIRCUMSTANCES.keySet().stream().filter(master::keeps).count())
+              master -> FAULTS.stream().filter(master.forecast()::keeps).count())
           .thenComparingLong(
               master -> Stream.of(FaultImpact.values()).filter(master::guarantees).count());
 
@@ -53,24 +52,15 @@ public record Master(
     return KnownDefects.named(defectId).orElseThrow().affects(system, configuration);
   }
 
-  /** Returns whether SYNC_FLUSH would change nothing, as in Apache's DLedger mode. */
-  boolean ignoresFlushMode() {
-    Configuration synced =
-        new Configuration(configuration.topology(), Flush.SYNC, configuration.properties());
-    return KnownDefects.named("dledger-unsynced").orElseThrow().affects(system, synced);
-  }
-
-  /** Returns whether a fault costs no acknowledged message. */
-  boolean keeps(FaultImpact impact) {
-    return guarantees(impact) && KnownDefects.losing(system, configuration, impact).isEmpty();
-  }
-
-  private boolean guarantees(FaultImpact impact) {
-    Flush flush = has("dledger-unsynced") ? Flush.ASYNC : configuration.flush();
+  LossForecast forecast() {
     Map<String, String> settings = new TreeMap<>(configuration.properties());
     // Only controllers read this key, and they read none of the others that a guarantee depends on.
     settings.compute(Configuration.UNCLEAN_ELECTION, (key, _) -> controllers.get(key));
-    return Guarantees.of(new Configuration(configuration.topology(), flush, settings), impact)
-        .keeps();
+    return new LossForecast(
+        system, new Configuration(configuration.topology(), configuration.flush(), settings));
+  }
+
+  private boolean guarantees(FaultImpact impact) {
+    return forecast().guarantees(impact);
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.lint.deployment;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
@@ -56,6 +57,48 @@ record YamlValue(@Nullable Node node) {
       }
     }
     return fields;
+  }
+
+  /** Returns the keys as they are written, repeated ones too. */
+  List<YamlValue> keys() {
+    return tuples().map(field -> new YamlValue(field.getKeyNode())).toList();
+  }
+
+  List<YamlValue> keysAtAnyDepth() {
+    return parts().stream().flatMap(part -> part.keys().stream()).toList();
+  }
+
+  /** Returns the texts of all fields, at any depth, whose key matches a pattern. */
+  Stream<String> textsAtAnyDepth(String key) {
+    return parts().stream()
+        .flatMap(YamlValue::tuples)
+        .filter(field -> new YamlValue(field.getKeyNode()).text().matches(key))
+        .map(field -> new YamlValue(field.getValueNode()).text());
+  }
+
+  private Stream<NodeTuple> tuples() {
+    return node instanceof MappingNode mapping ? mapping.getValue().stream() : Stream.empty();
+  }
+
+  /** Returns this value and all within it, each once: aliases may form a cycle. */
+  private List<YamlValue> parts() {
+    List<YamlValue> parts = new ArrayList<>();
+    Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Deque<YamlValue> left = new ArrayDeque<>(List.of(this));
+    while (!left.isEmpty()) {
+      YamlValue part = left.removeFirst();
+      if (part.node != null && seen.add(part.node)) {
+        parts.add(part);
+        left.addAll(part.items());
+        part.tuples().forEach(field -> left.add(new YamlValue(field.getValueNode())));
+      }
+    }
+    return parts;
+  }
+
+  /** Returns the line, from 1, on which the value begins; 0 where it is absent. */
+  int line() {
+    return node == null ? 0 : node.getStartMark().getLine() + 1;
   }
 
   List<YamlValue> items() {

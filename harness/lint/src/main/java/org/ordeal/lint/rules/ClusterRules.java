@@ -12,6 +12,7 @@ import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Property;
+import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /** Mistakes that show only between keys, or between the files of one cluster. */
@@ -42,6 +43,7 @@ final class ClusterRules implements Rule {
                 "Set dLegerGroup, dLegerPeers and dLegerSelfId.");
           }
         }
+        numberedIds(file, report);
       }
       peers(file, "dLegerPeers", "dLegerSelfId", report);
       peers(file, "controllerDLegerPeers", "controllerDLegerSelfId", report);
@@ -122,6 +124,52 @@ final class ClusterRules implements Rule {
           "is '%s', which is not in %s.".formatted(self.value(), listKey),
           "Use one of the ids of the list.");
     }
+  }
+
+  /** Checks the ids of DLedger: {@code DLedgerCommitLog} makes the brokerId from their numbers. */
+  private static void numberedIds(PropertyLines file, Reporter report) {
+    String advice = "Write n0, n1 and n2, in dLegerSelfId and in dLegerPeers.";
+    String self = file.text("dLegerSelfId");
+    if (!self.isEmpty() && !isNumbered(self) && !isFilledInLater(file, self)) {
+      report.error(
+          file.at("dLegerSelfId"),
+          "is '%s', but an id must be one character and a number: the broker does not start."
+              .formatted(self),
+          advice);
+      return;
+    }
+    Map<String, String> byNumber = new HashMap<>();
+    for (String part : file.text("dLegerPeers").split(";")) {
+      Matcher peer = PEER.matcher(part);
+      String id = peer.matches() ? peer.group(1).strip() : "";
+      if (id.isEmpty() || isFilledInLater(file, id)) {
+        continue;
+      }
+      String other = isNumbered(id) ? byNumber.putIfAbsent(id.substring(1), id) : null;
+      if (!isNumbered(id)) {
+        report.error(
+            file.at("dLegerPeers"),
+            "has the id '%s', which is not one character and a number: that broker does not start."
+                .formatted(id),
+            advice);
+      } else if (other != null && !other.equals(id)) {
+        report.warning(
+            file.at("dLegerPeers"),
+            "has the ids '%s' and '%s' with one number: as followers they register with one brokerId."
+                .formatted(other, id),
+            advice);
+      }
+    }
+  }
+
+  private static boolean isNumbered(String id) {
+    return id.length() > 1 && KnownKeys.Type.INT.parses(id.substring(1));
+  }
+
+  /** A container's start script may also replace a word such as {@code SELF_ID}. */
+  private static boolean isFilledInLater(PropertyLines file, String id) {
+    return PropertyValues.isPlaceholder(id)
+        || (!file.pods().isEmpty() && AddressRules.isFillIn(id));
   }
 
   private static void controllerPort(PropertyLines file, Reporter report) {

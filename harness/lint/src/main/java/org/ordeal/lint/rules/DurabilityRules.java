@@ -95,7 +95,7 @@ record DurabilityRules(Release release) implements Rule {
           "Set minInSyncReplicas=2.");
     }
     if (configuration.number("inSyncReplicas", 1) < 2) {
-      report.note(
+      report.warning(
           role,
           "alone does not replicate synchronously in 5.x: inSyncReplicas is 1, so a send is"
               + " acknowledged with every slave dead.",
