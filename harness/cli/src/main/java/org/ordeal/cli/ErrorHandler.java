@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.cli.options.LikeOption;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.Suggestions;
+import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -65,6 +68,10 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
   @Override
   public int handleExecutionException(
       Exception failure, CommandLine command, ParseResult parseResult) {
+    if (failure instanceof UsageException || failure instanceof ImpossibleException) {
+      // The refusal may be only the effect of a mistake in the files.
+      LikeOption.errorsOf(command.getCommandSpec()).forEach(error -> err.println(error.text()));
+    }
     return failure instanceof OrdealException known ? handle(known) : internal(failure);
   }
 

@@ -103,7 +103,7 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
       NodeFile spare = nodes.get(kind.node(Math.max(0, size.nameServers)));
       if (spare != null && sizable && !given.hasMatchedOption("--nameservers")) {
         throw new UsageException(
-            "Cannot run %s: the brokers dial only %d such servers. Leave its file out, or add --nameservers %<d."
+            "Cannot run %s: the brokers dial only %d such servers. Give them its address too, leave its file out, or add --nameservers %<d."
                 .formatted(spare.name(), size.nameServers));
       }
     }

@@ -3,6 +3,7 @@ package org.ordeal.cli.options;
 import static org.ordeal.history.Note.NoteKind.LINT;
 import static org.ordeal.history.Note.NoteKind.UNLIKE_FILES;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
+import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.NodeSettings;
 import org.ordeal.runner.plan.SettingChanges;
@@ -47,6 +49,9 @@ public final class LikeOption {
 
   @Nullable ConfigDiff diff;
 
+  /** The options with which the files were read; null before that. */
+  private @Nullable SystemOptions reader;
+
   /**
    * Sets the options of a cluster to what the files describe, if there are any.
    *
@@ -63,6 +68,7 @@ public final class LikeOption {
     if (files.isEmpty()) {
       return size.cluster(tested, tested.properties());
     }
+    reader = tested;
     boolean grpc =
         workload.isEmpty()
             || Workloads.all().stream()
@@ -125,6 +131,29 @@ public final class LikeOption {
         : diff.caveats().stream()
             .map(one -> new Note(one.startsWith(ConfigDiff.ERRORS) ? LINT : UNLIKE_FILES, one))
             .toList();
+  }
+
+  /** Returns lint's errors in the files that a command has begun to read, if it has any. */
+  public static List<LintIssue> errorsOf(CommandSpec command) {
+    if (command.userObject() instanceof LikeOption like) {
+      return like.errors();
+    }
+    return command.mixins().values().stream().flatMap(mixin -> errorsOf(mixin).stream()).toList();
+  }
+
+  private List<LintIssue> errors() {
+    // A pipe cannot be read again.
+    if (reader == null
+        || !files.stream().allMatch(file -> Files.isRegularFile(file) || Files.isDirectory(file))) {
+      return List.of();
+    }
+    try {
+      return lint(files, Systems.traits(reader.system).release())
+          .filter(issue -> issue.severity() == LintIssue.Severity.ERROR)
+          .toList();
+    } catch (OrdealException unreadable) {
+      return List.of(); // The command has failed for the same reason, and says so.
+    }
   }
 
   /** Returns what lint finds in some files, or in none, for a release that it may not know. */

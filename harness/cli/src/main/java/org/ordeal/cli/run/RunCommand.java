@@ -26,6 +26,7 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.suite.Campaign;
 import org.ordeal.suite.Job;
 import org.ordeal.suite.JobOutcome;
+import org.ordeal.suite.PropertyCheck;
 import org.ordeal.suite.Testbed;
 import org.ordeal.verdict.guarantee.Guarantees;
 import picocli.CommandLine.Command;
@@ -102,11 +103,26 @@ public final class RunCommand extends Subcommand {
           "This machine has few processors: starting one controller. --nameservers 3 starts three.");
       request = request.withCluster(request.cluster().withNameServers(1));
     }
+    refuseIgnoredProperties(request);
     Invocation invocation =
         new Invocation(commandLine(), options.store.path(), null, roundsUntil(request));
     return dryRun
         ? dryRun(console, request, options.notes())
         : run(console, request, invocation, options.notes());
+  }
+
+  /**
+   * Refuses a {@code --property} that the build, or the one it is upgraded to, would ignore. A
+   * secret is given only because a stored run lacks its value.
+   */
+  private void refuseIgnoredProperties(RunSpec request) {
+    if (given("--property")) {
+      String system = Testbed.plan(request).needs().upgradeTo().orElse(request.system());
+      PropertyCheck check = new PropertyCheck(system);
+      options.tested.single.entrySet().stream()
+          .filter(line -> !Secrets.isSecret(line.getKey(), line.getValue()))
+          .forEach(line -> check.require(line.getKey(), line.getValue()));
+    }
   }
 
   /** Prints the schedule in the format that {@code --spec} reads, and returns the exit code. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,41 @@ class RefusedFilesTest {
 
     CommandRun typed = type(command + find("(?m)add( --.*)\\.$", refused));
     assertThat(typed.code()).as(typed.output()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"test CONF", "run durability --like CONF"})
+  void shouldPrintLintsErrorsBeforeARefusal(String command) throws IOException {
+    write("@master / @slave brokerId=one");
+
+    CommandRun refused = type(command);
+
+    assertThat(refused.code()).isEqualTo(64);
+    assertThat(refused.output()).containsSubsequence("error: brokerId: is 'one'", "Cannot run");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5.5.1, inSyncReplica=2, 64",
+    "5.5.1, flushIntervalCommitLog=1s, 64",
+    "5.5.1, flushIntervalCommitLog=1000, 0",
+    "4.9.7, timerWheelEnable=true, 64",
+    "4.9.7 --faults upgrade@to=rocketmq:5.5.1, timerWheelEnable=true, 0"
+  })
+  void shouldRunNoPropertyThatTheBuildWouldIgnore(String system, String property, int code) {
+    CommandRun run = type("run durability --system %s --property %s".formatted(system, property));
+
+    assertThat(run.code()).as(run.output()).isEqualTo(code);
+  }
+
+  @Test
+  void shouldAdviseRemovingNoServerThatOnlyACommaHides() throws IOException {
+    write("@master namesrvAddr=x:9876,y:9876 / listenPort=9876 / listenPort=9877");
+
+    CommandRun run = type("test CONF");
+
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.output()).contains("error: namesrvAddr").doesNotContain("--nameservers");
   }
 
   @ParameterizedTest
