@@ -27,6 +27,9 @@ class DefectListTest {
     "5.3.2, enableDLegerCommitLog=true, rocketmq-9403, true",
     "5.3.1, enableControllerMode=true, rocketmq-9403, false",
     "5.3.4, enableControllerMode=true, rocketmq-9403, false",
+    "5.2.0, enableDLegerCommitLog=true, rocketmq-8032, true",
+    "5.3.0, enableDLegerCommitLog=true, rocketmq-8032, false",
+    "5.1.2, enableControllerMode=true, rocketmq-6926, true",
     "5.1.0, transientStorePoolEnable=true, rocketmq-6283, true",
     "5.1.0, transientStorePoolEnable=false, rocketmq-6283, false",
     "5.5.0, enableControllerMode=true, group-offsets, true"

@@ -226,7 +226,7 @@ class LintForeignFilesTest {
         "b.conf",
         "brokerName=b\nenableDLegerCommitLog=true\ndLegerSelfId=a\ndLegerPeers=a-a:1;b-b:1;c-c:1\n");
 
-    assertThat(message(""))
+    assertThat(message("5.1.0"))
         .contains("4 brokers, ASYNC_FLUSH in the group with the weakest guarantee, a.");
   }
 

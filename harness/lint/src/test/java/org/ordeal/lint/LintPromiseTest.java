@@ -102,6 +102,41 @@ class LintPromiseTest {
         .matches(text -> text.contains("may lose") != remedy.isEmpty());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "5.2.0, enableDLegerCommitLog=true, RocketMQ 5.3.0 repairs rocketmq-8032",
+    "5.5.1, enableDLegerCommitLog=true, set recheckReputOffsetFromCq=true",
+    "5.1.4, enableDLegerCommitLog=true, ''",
+    "5.3.3, enableControllerMode=true allAckInSyncStateSet=true, 5.3.4 repairs rocketmq-9403",
+    "5.1.0, enableControllerMode=true allAckInSyncStateSet=true, rocketmq-5663",
+    "5.3.1, enableControllerMode=true allAckInSyncStateSet=true, ''",
+    "5.1.0, transientStorePoolEnable=true flushDiskType=SYNC_FLUSH, even without a fault"
+  })
+  void shouldNotReassureOfAKillWhereTheReleaseLosesMessages(
+      String release, String settings, String warning) throws IOException {
+    Files.writeString(directory.resolve("0.conf"), GROUP + settings.replace(' ', '\n'));
+
+    assertThat(summary(release))
+        .contains(warning)
+        .matches(
+            text ->
+                text.contains("Keeps acknowledged messages when one broker") == warning.isEmpty());
+  }
+
+  @Test
+  void shouldKeepOnlyWhatEveryGroupKeeps() throws IOException {
+    String synced = GROUP.replace("=a", "=b").replace("ASYNC_FLUSH", "SYNC_FLUSH");
+    String slave = "brokerRole=SLAVE\nbrokerId=1";
+    Files.writeString(
+        directory.resolve("a.conf"), GROUP + "brokerRole=SYNC_MASTER\ninSyncReplicas=2");
+    Files.writeString(directory.resolve("a-s.conf"), GROUP + slave);
+    Files.writeString(directory.resolve("b.conf"), synced);
+    Files.writeString(directory.resolve("b-s.conf"), synced + slave);
+
+    assertThat(summary("5.3.1"))
+        .contains("last seconds when all machines lose power at once or one disk is lost.");
+  }
+
   private String summary(String release) {
     return new Lint(release).check(List.of(directory)).getFirst().cluster().orElseThrow();
   }

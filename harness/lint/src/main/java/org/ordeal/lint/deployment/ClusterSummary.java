@@ -1,18 +1,18 @@
 package org.ordeal.lint.deployment;
 
 import static java.util.function.Predicate.not;
-import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.ordeal.findings.KnownDefect;
 import org.ordeal.findings.LossForecast;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Retention;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.verdict.guarantee.FaultImpact;
 
 /** Says what a cluster is and what it keeps. */
@@ -28,7 +28,7 @@ public final class ClusterSummary {
     LossForecast forecast = cluster.master().forecast();
     List<String> messages = new ArrayList<>(List.of(description(cluster)));
     messages.add(guarantee(cluster));
-    defects(forecast).ifPresent(messages::add);
+    defects(forecasts(cluster)).ifPresent(messages::add);
     if (cluster.features().contains(Component.PASSING_STORE)) {
       messages.add(
           "That holds only on persistent volumes: here a broker loses all its messages when its container is replaced.");
@@ -92,17 +92,18 @@ public final class ClusterSummary {
    * Says what the settings keep and lose. A fault that only a defect makes harmful is in neither.
    */
   private static String guarantee(Deployment cluster) {
-    LossForecast forecast = cluster.master().forecast();
+    List<LossForecast> groups = forecasts(cluster);
     List<FaultImpact> faults = new ArrayList<>(Master.FAULTS);
-    boolean alone = cluster.sizes().getFirst() == 1;
+    boolean alone = cluster.sizes().contains(1);
     if (alone) {
       faults.remove(FaultImpact.DISK_LOST);
     }
-    if (cluster.topology() != Topology.CONTROLLER || forecast.keeps(FaultImpact.FAIL_OVER)) {
-      faults.remove(FaultImpact.FAIL_OVER);
+    if (all(groups, LossForecast::guarantees).test(FaultImpact.FAIL_OVER)) {
+      faults.remove(FaultImpact.FAIL_OVER); // Only controllers can lose to it.
     }
-    List<FaultImpact> kept = faults.stream().filter(forecast::keeps).toList();
-    List<FaultImpact> lost = faults.stream().filter(not(forecast::guarantees)).toList();
+    List<FaultImpact> kept = faults.stream().filter(all(groups, LossForecast::keeps)).toList();
+    List<FaultImpact> lost =
+        faults.stream().filter(not(all(groups, LossForecast::guarantees))).toList();
     List<String> clauses = new ArrayList<>();
     if (!kept.isEmpty()) {
       clauses.add("keeps acknowledged messages when " + when(kept));
@@ -120,22 +121,37 @@ public final class ClusterSummary {
   }
 
   /** Names the defects by which the release loses more than the settings allow. */
-  private static Optional<String> defects(LossForecast forecast) {
-    List<KnownDefect> defects = forecast.defects(Master.FAULTS);
-    if (defects.isEmpty()) {
+  private static Optional<String> defects(List<LossForecast> groups) {
+    List<String> ids =
+        groups.stream()
+            .flatMap(group -> group.defects(Master.FAULTS).stream())
+            .map(KnownDefect::id)
+            .distinct()
+            .toList();
+    if (ids.isEmpty()) {
       return Optional.empty();
     }
-    String release = forecast.system().release();
-    List<FaultImpact> faults =
-        Master.FAULTS.stream()
-            .filter(fault -> !forecast.defects(List.of(fault)).isEmpty())
-            .toList();
+    Predicate<FaultImpact> harmless =
+        all(groups, (group, fault) -> group.defects(List.of(fault)).isEmpty());
+    String release = groups.getFirst().system().release();
     return Optional.of(
         "By known defects, %s can lose or hide acknowledged messages %s (%s)."
             .formatted(
                 release.isEmpty() ? "the newest release" : "RocketMQ " + release,
-                forecast.keeps(FaultImpact.NONE) ? "when " + when(faults) : "even without a fault",
-                defects.stream().map(KnownDefect::id).collect(joining(", "))));
+                harmless.test(FaultImpact.NONE)
+                    ? "when " + when(Master.FAULTS.stream().filter(not(harmless)).toList())
+                    : "even without a fault",
+                String.join(", ", ids)));
+  }
+
+  /** A cluster keeps only what each of its groups keeps, and no group need be weakest in all. */
+  private static List<LossForecast> forecasts(Deployment cluster) {
+    return cluster.groups().stream().map(group -> group.master().forecast()).toList();
+  }
+
+  private static Predicate<FaultImpact> all(
+      List<LossForecast> groups, BiPredicate<LossForecast, FaultImpact> holds) {
+    return fault -> groups.stream().allMatch(group -> holds.test(group, fault));
   }
 
   private static String when(List<FaultImpact> faults) {
