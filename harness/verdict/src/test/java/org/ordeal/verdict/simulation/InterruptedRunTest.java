@@ -41,12 +41,13 @@ class InterruptedRunTest {
   private static final int CUTS = Integer.getInteger("ordeal.cuts", EXHAUSTIVE ? 100 : 10);
   private static final int MODEL_RUNS = Integer.getInteger("ordeal.runs", EXHAUSTIVE ? 30 : 2);
 
-  private static final String FAIL_OVER = "runs/waived-fail-over";
+  /** Apache's 5.1.1 in the simulation. Its controller mode may lose messages, and loses 126. */
+  private static final String FAIL_OVER = "resources/org/ordeal/verdict/runs/simulated-fail-over";
 
   @TempDir private Path scratch;
 
   @ParameterizedTest
-  @ValueSource(strings = {FAIL_OVER, "runs/waived-power-loss"})
+  @ValueSource(strings = {FAIL_OVER, "runs/waived-fail-over", "runs/waived-power-loss"})
   void shouldNeverFailAStoredRunThatPassed(String name) throws IOException {
     assertUnknownAtAnyMoment(stored(name));
   }
