@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.model.failure.UsageException;
 
 /** A file that is no YAML gets its line and cause, whether it is named or found in a folder. */
@@ -24,6 +26,7 @@ class LintYamlTest extends ComposeFolder {
         "'command: sh mqnamesrv'     | 'command\uff1ash mqnamesrv'      | 7  | FULLWIDTH COLON",
         "'sh mqnamesrv'              | 'sh \u001bmqnamesrv'             | 7  | U+001B",
         "'9876\"]'                   | '9876\"'                         | 10 | in line 8",
+        "'x-common:'                 | '```yaml\nx-common:'             | 1  | Markdown",
         "'  b:'                      | '  ns:'                          | 10 | ns is there twice"
       })
   void shouldNameTheLineAndTheCause(String valid, String typed, int line, String cause)
@@ -36,6 +39,13 @@ class LintYamlTest extends ComposeFolder {
           .hasMessageContainingAll("compose.yaml:" + line + ":", cause)
           .hasMessageNotContaining("helm");
     }
+  }
+
+  @Test
+  void shouldFindAManifestWhoseEndingIsInCapitals() throws IOException {
+    Files.move(directory.resolve("compose.yaml"), directory.resolve("mq.YML"));
+
+    assertThat(Deployment.release(List.of(directory))).contains("5.3.2");
   }
 
   @Test

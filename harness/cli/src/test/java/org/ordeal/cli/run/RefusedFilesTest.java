@@ -130,7 +130,11 @@ class RefusedFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"@peer1", "@master / @slave / @master brokerName=b"})
+  @CsvSource({
+    "@peer1",
+    "@master / @slave / @master brokerName=b",
+    "@master flushDiskType=SYNC_FLUSH / @slave"
+  })
   void shouldRunWhatLintProposes(String files) throws IOException {
     write(files);
     CommandRun typed = type(find("Try: ordeal (.*)", CommandRun.of("lint", conf.toString())));

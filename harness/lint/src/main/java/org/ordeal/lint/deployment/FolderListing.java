@@ -29,7 +29,7 @@ public record FolderListing(List<Path> files, List<Path> others, List<Path> clos
 
   static final String PLAIN = ".*\\.(conf|properties)";
 
-  static final String KNOWN = ".*\\.(conf|properties|json|ya?ml|sh)(" + TEMPLATE + ")?";
+  static final String KNOWN = ".*\\.(conf|properties|json|(?i:ya?ml)|sh)(" + TEMPLATE + ")?";
   private static final Pattern BROKER_KEY =
       Pattern.compile(
           "(?m)^[^!-~\\n]*+(broker(Name|Id|Role|ClusterName|IP1)|flushDiskType|(dLeger|storePath)\\w+) *[=:]");

@@ -112,6 +112,9 @@ record YamlDocuments(String name, String text) {
   }
 
   private static Optional<String> wrongCharacter(String line) {
+    if (line.startsWith("```")) {
+      return Optional.of("the line is a fence of Markdown. Remove it");
+    }
     if (TAB.matcher(line).find()) {
       return Optional.of("the line is indented with a tab. Indent it with spaces");
     }
