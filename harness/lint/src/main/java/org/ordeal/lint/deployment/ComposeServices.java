@@ -74,8 +74,9 @@ record ComposeServices(Manifest manifest, YamlValue document) {
     boolean whole =
         (service.at("image").isPresent() || service.at("build").isPresent()) && !borrows;
     int replicas = service.at("deploy", "replicas").count(service.at("scale").count(1));
-    Workload workload =
-        new Workload(Workload.SERVICE, name, lineOf(name), role, container.image(), replicas);
+    DeclaredWorkload workload =
+        new DeclaredWorkload(
+            DeclaredWorkload.SERVICE, name, lineOf(name), role, container.image(), replicas);
     if (whole || borrows) {
       manifest.workloads.add(workload);
     }
@@ -217,7 +218,7 @@ record ComposeServices(Manifest manifest, YamlValue document) {
         : onDisk(source);
   }
 
-  private void broker(Workload workload, YamlValue service, Container container) {
+  private void broker(DeclaredWorkload workload, YamlValue service, Container container) {
     String name = workload.name();
     Map<String, String> variables = manifest.settingsIn(container.environment());
     List<FileMount> mounts = mounts(service);

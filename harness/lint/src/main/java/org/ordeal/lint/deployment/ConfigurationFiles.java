@@ -144,7 +144,7 @@ final class ConfigurationFiles {
         + manifests.templates().size()
         + manifests.all().stream()
             .flatMap(manifest -> manifest.workloads.stream())
-            .filter(Workload::mayBeBroker)
+            .filter(DeclaredWorkload::mayBeBroker)
             .count();
   }
 

@@ -100,10 +100,10 @@ final class KubernetesObjects {
     return object.at("metadata", "name").text();
   }
 
-  private static Workload workload(
+  private static DeclaredWorkload workload(
       YamlValue object, String name, ContainerRole role, ImageName image, int replicas) {
     YamlValue kind = object.at("kind");
-    return new Workload(kind.text(), name, kind.line(), role, image, replicas);
+    return new DeclaredWorkload(kind.text(), name, kind.line(), role, image, replicas);
   }
 
   private static String namespace(YamlValue object) {
@@ -136,7 +136,7 @@ final class KubernetesObjects {
       if (brokers.contains(declared)) {
         String name = nameOf(object) + (brokers.size() > 1 ? "-" + declared.at("name").text() : "");
         boolean sure = role != ContainerRole.UNKNOWN;
-        Workload workload =
+        DeclaredWorkload workload =
             workload(object, name, sure ? ContainerRole.BROKER : role, container.image(), replicas);
         // Other software has containers named broker too.
         if (container.image().isOfRocketmq() || role == ContainerRole.BROKER) {
@@ -180,7 +180,8 @@ final class KubernetesObjects {
     return container.at("ports").each("containerPort").anyMatch(String.valueOf(port)::equals);
   }
 
-  private void brokers(YamlValue object, Workload workload, YamlValue pod, YamlValue broker) {
+  private void brokers(
+      YamlValue object, DeclaredWorkload workload, YamlValue pod, YamlValue broker) {
     Container container = container(broker, pod);
     Map<String, String> variables = manifest.settingsIn(container.environment());
     // An init container may write the file that the broker reads.

@@ -86,7 +86,7 @@ final class Manifest {
   /** Containers that may start anything; they are brokers if they mount a broker's file. */
   final List<Reader> candidates = new ArrayList<>();
 
-  final List<Workload> workloads = new ArrayList<>();
+  final List<DeclaredWorkload> workloads = new ArrayList<>();
   private final Set<String> words = new HashSet<>();
   final KubernetesObjects objects;
 

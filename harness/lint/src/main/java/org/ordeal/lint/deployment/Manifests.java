@@ -122,7 +122,7 @@ final class Manifests {
     of(files)
         .flatMap(manifest -> manifest.workloads.stream())
         .filter(workload -> workload.kind().equals("DaemonSet") && workload.mayBeBroker())
-        .map(Workload::name)
+        .map(DeclaredWorkload::name)
         .map("The DaemonSet %s has a broker on each machine; one is assumed."::formatted)
         .forEach(unread::add);
     pods.stream()

@@ -35,7 +35,7 @@ record WorkloadAudit(Manifests manifests, List<PropertyLines> files) {
     List<UnreadWorkload> doubtful = new ArrayList<>();
     (pods.isEmpty() ? missing : doubtful).addAll(manifests.templates());
     for (Manifest manifest : manifests.all()) {
-      for (Workload workload : manifest.workloads) {
+      for (DeclaredWorkload workload : manifest.workloads) {
         if (workload.mayBeBroker() && !isUnderstood(manifest, workload)) {
           (belongsTo(pods, manifest, workload) ? missing : doubtful)
               .add(explain(manifest, workload));
@@ -49,7 +49,7 @@ record WorkloadAudit(Manifests manifests, List<PropertyLines> files) {
         count(ContainerRole.CONTROLLER, pods));
   }
 
-  private boolean isUnderstood(Manifest manifest, Workload workload) {
+  private boolean isUnderstood(Manifest manifest, DeclaredWorkload workload) {
     return readers(manifest, workload).allMatch(manifests::hasKnownSettings)
         && files.stream()
             .flatMap(file -> file.pods().stream())
@@ -58,14 +58,14 @@ record WorkloadAudit(Manifests manifests, List<PropertyLines> files) {
                     pods.manifest().equals(manifest.name()) && pods.name().equals(workload.name()));
   }
 
-  private static Stream<Reader> readers(Manifest manifest, Workload workload) {
+  private static Stream<Reader> readers(Manifest manifest, DeclaredWorkload workload) {
     return manifest.readers.stream().filter(reader -> reader.pods().name().equals(workload.name()));
   }
 
   /**
    * Kubernetes runs a cluster from many manifests, but each Compose file is a variant of its own.
    */
-  private boolean belongsTo(List<BrokerPods> pods, Manifest manifest, Workload workload) {
+  private boolean belongsTo(List<BrokerPods> pods, Manifest manifest, DeclaredWorkload workload) {
     boolean mountsBrokersFile =
         manifest.candidates.stream()
             .filter(candidate -> candidate.pods().name().equals(workload.name()))
@@ -84,7 +84,7 @@ record WorkloadAudit(Manifests manifests, List<PropertyLines> files) {
                         : !other.inCompose());
   }
 
-  private UnreadWorkload explain(Manifest manifest, Workload workload) {
+  private UnreadWorkload explain(Manifest manifest, DeclaredWorkload workload) {
     Optional<Reader> reader = readers(manifest, workload).findFirst();
     Optional<String> map = reader.flatMap(this::absentConfigMap);
     String reason;
@@ -136,7 +136,7 @@ record WorkloadAudit(Manifests manifests, List<PropertyLines> files) {
                     || (manifest.readers.isEmpty() && own.stream().anyMatch(manifest::isBeside)))
         .flatMap(manifest -> manifest.workloads.stream())
         .filter(workload -> workload.role() == role)
-        .mapToInt(Workload::replicas)
+        .mapToInt(DeclaredWorkload::replicas)
         .sum();
   }
 }

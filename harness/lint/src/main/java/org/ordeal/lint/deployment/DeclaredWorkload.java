@@ -9,7 +9,7 @@ import org.ordeal.lint.container.ImageName;
  * @param kind such as {@code StatefulSet}; {@link #SERVICE} in a Compose file
  * @param name as its {@link BrokerPods} have it, if it has any
  */
-record Workload(
+record DeclaredWorkload(
     String kind, String name, int line, ContainerRole role, ImageName image, int replicas) {
 
   static final String SERVICE = "service";
