@@ -54,6 +54,21 @@ public interface FaultEnvironment {
   }
 
   /**
+   * Kills a node as a loss of power does: until {@link #powerOn}, its peers get no close on their
+   * connections, and no refusal of new ones. May be repeated. An environment without links only
+   * kills the node.
+   */
+  default void powerOff(String node) throws FaultException, InterruptedException {
+    target(node).kill();
+  }
+
+  /**
+   * Gives a node's machine its power back, which resets the connections of its peers. Starts no
+   * process, and does nothing to a machine that has power.
+   */
+  default void powerOn(String node) throws FaultException {}
+
+  /**
    * Returns who leads a group now, by asking its nodes over the wire; empty where nobody claims to,
    * or where several do in the same term.
    */

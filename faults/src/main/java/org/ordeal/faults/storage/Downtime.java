@@ -29,14 +29,37 @@ import org.ordeal.history.FaultRecord.Fact;
 public record Downtime(
     FaultEnvironment environment, String id, List<TargetNode> hit, EvidenceLog log) {
 
+  /** The condition of a node whose machine has no power. */
+  private static final String POWERLESS = "powerless";
+
   /**
    * All at once, as nearly as can be; returns when the kernel has no process left of them.
    *
    * @return whether all are gone
    */
   public boolean kill() throws FaultException, InterruptedException {
-    hit.forEach(node -> environment.claims().claim(node.name(), NodeClaims.DOWN, id));
+    claim(NodeClaims.DOWN);
     NodeActions.onEach(hit, TargetNode::kill);
+    return noteEnds();
+  }
+
+  /**
+   * Kills the nodes so that their peers hear nothing of it, until {@link #start}.
+   *
+   * @return whether all are gone
+   */
+  boolean powerOff() throws FaultException, InterruptedException {
+    claim(NodeClaims.DOWN);
+    claim(POWERLESS);
+    NodeActions.onEach(hit, node -> environment.powerOff(node.name()));
+    return noteEnds();
+  }
+
+  private void claim(String condition) {
+    hit.forEach(node -> environment.claims().claim(node.name(), condition, id));
+  }
+
+  private boolean noteEnds() {
     boolean gone = true;
     for (TargetNode node : hit) {
       log.add(node.name(), "after SIGKILL: " + node.stateEvidence(), Fact.ENDED);
@@ -116,8 +139,15 @@ public record Downtime(
         log.add(node.name(), "stays down: another fault holds it there");
       }
     }
+    NodeActions.onEach(hit, this::powerOn);
     NodeActions.onEach(mine, TargetNode::start);
     return mine;
+  }
+
+  private void powerOn(TargetNode node) throws FaultException {
+    if (environment.claims().release(node.name(), POWERLESS, id)) {
+      environment.powerOn(node.name());
+    }
   }
 
   /**

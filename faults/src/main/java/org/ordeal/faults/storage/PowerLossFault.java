@@ -2,6 +2,7 @@ package org.ordeal.faults.storage;
 
 import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
 
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,8 @@ import org.ordeal.history.FaultTraits;
 
 /**
  * {@code power-loss}: brokers are killed, then their disks lose, in one instant, all that was not
- * synced. Healing starts the brokers on what is left.
+ * synced. Their peers hear nothing, not even a close. Healing resets the peers' connections, and
+ * starts the brokers on what is left.
  *
  * <p>First the syncs, then the kill, then the cut. From the moment at which the power begins to go,
  * no sync of these disks completes, so that what is durable on all of them is what was durable
@@ -87,9 +89,10 @@ public final class PowerLossFault extends DiskFault {
   public PowerLossFault() {
     super(
         "power-loss",
-        "cuts the power of nodes, so that all unsynced data is lost, and starts them again when"
-            + " healed",
-        FaultTraits.of(ENDS_PROCESS, DROPS_UNSYNCED).worded("The power of {nodes} was cut {at}."));
+        "cuts the power of nodes, so that they fall silent and lose all unsynced data, and starts"
+            + " them again when healed",
+        FaultTraits.of(ENDS_PROCESS, DROPS_UNSYNCED, SILENCES)
+            .worded("The power of {nodes} was cut {at}."));
   }
 
   @Override
@@ -167,7 +170,7 @@ public final class PowerLossFault extends DiskFault {
       DiskToxic hang = DiskToxic.hang("held-syncs-" + request.id()).onOperations("fsync");
       try (HeldDisks syncs = HeldDisks.on(disks, nodes(), hang)) {
         TimeUnit.MILLISECONDS.sleep(Attribute.longValue(attributes(), LAST_SYNC));
-        boolean gone = outage.kill();
+        boolean gone = outage.powerOff();
         boolean cut = outage.cut(disks, spec) == hit.size();
         for (String node : nodes()) {
           ToxicEvidence held = syncs.evidence(node);

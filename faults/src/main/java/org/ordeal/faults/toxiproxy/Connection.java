@@ -36,6 +36,7 @@ final class Connection {
   private @Nullable ToxicLink up;
   private @Nullable ToxicLink down;
   private boolean aborted;
+  private boolean silent;
   private final Relay clientRelay = new Relay(Direction.UPSTREAM);
   private Relay upstreamRelay = new Relay(Direction.DOWNSTREAM);
 
@@ -54,6 +55,9 @@ final class Connection {
    */
   void open(HostAndPort address) {
     client.pipeline().addLast(clientRelay);
+    if (silent) {
+      return;
+    }
     InetAddress literal = NetUtil.createInetAddressFromIpAddressString(address.host());
     if (literal != null) {
       dial(new InetAddress[] {literal}, address.port(), 0);
@@ -94,6 +98,9 @@ final class Connection {
 
   /** Tries the addresses of the upstream one after the other. */
   private void dial(InetAddress[] addresses, int port, int index) {
+    if (silent) {
+      return;
+    }
     if (aborted || !client.isOpen() || index == addresses.length) {
       abort();
       return;
@@ -127,6 +134,9 @@ final class Connection {
   }
 
   private void link(Channel opened) {
+    if (silent) {
+      return;
+    }
     if (aborted || !client.isOpen()) {
       abort();
       return;
@@ -168,6 +178,30 @@ final class Connection {
     }
     EventLoops.close(client);
     proxy.forget(this);
+  }
+
+  /** Passes nothing from now on, neither data nor the end of a stream, and closes nothing. */
+  void silence() {
+    silent = true;
+    abandonLinks();
+    up = null;
+    down = null;
+  }
+
+  /** Ends a silent connection with a reset on both channels; leaves any other as it is. */
+  void resetIfSilent() {
+    if (silent) {
+      closeWithReset(client);
+      closeWithReset(upstream);
+      abort();
+    }
+  }
+
+  private static void closeWithReset(@Nullable Channel channel) {
+    if (channel != null && channel.isActive()) {
+      channel.config().setOption(ChannelOption.SO_LINGER, 0);
+      EventLoops.close(channel);
+    }
   }
 
   private void channelClosed() {
@@ -216,7 +250,7 @@ final class Connection {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       ToxicLink link = fed();
-      if (!(message instanceof ByteBuf buffer) || aborted) {
+      if (!(message instanceof ByteBuf buffer) || aborted || silent) {
         ReferenceCountUtil.release(message);
       } else if (link == null) {
         early.add(buffer);

@@ -127,8 +127,33 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
    * @throws IllegalArgumentException if there is no proxy of that name
    */
   public void tap(String proxy, Supplier<LinkTap> taps) {
+    named(proxy).tap(taps);
+  }
+
+  /**
+   * Lets a proxy behave as if the machine on one side had no power. Its connections pass neither
+   * data nor a close, whatever toxics come or go. If that machine is the upstream, new connections
+   * are accepted and stay silent too. No toxic can do this: a proxy closes a new connection that
+   * its upstream refuses.
+   *
+   * @throws IllegalArgumentException if there is no proxy of that name
+   */
+  public void silence(String proxy, ProxySide dead) {
+    named(proxy).silence(dead);
+  }
+
+  /**
+   * Ends a {@link #silence}, and resets the connections that it has held.
+   *
+   * @throws IllegalArgumentException if there is no proxy of that name
+   */
+  public void endSilence(String proxy, ProxySide revived) {
+    named(proxy).endSilence(revived);
+  }
+
+  private Proxy named(String proxy) {
     try {
-      proxies.get(proxy).tap(taps);
+      return proxies.get(proxy);
     } catch (ApiException e) {
       throw new IllegalArgumentException(proxy, e);
     }

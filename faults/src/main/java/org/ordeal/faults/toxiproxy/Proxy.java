@@ -48,6 +48,7 @@ final class Proxy {
   private volatile @Nullable Supplier<LinkTap> taps;
   private volatile String listen;
   private volatile String upstream;
+  private volatile boolean upstreamSilent;
 
   private volatile @Nullable Channel listener;
 
@@ -173,6 +174,23 @@ final class Proxy {
     onEachConnection(Connection::abort);
   }
 
+  /** Silences the present connections, and for a dead upstream the future ones too. */
+  void silence(ProxySide dead) {
+    // First this, so that a connection that is accepted meanwhile is not missed.
+    if (dead == ProxySide.UPSTREAM) {
+      upstreamSilent = true;
+    }
+    onEachConnection(Connection::silence);
+  }
+
+  /** Resets the silent connections. */
+  void endSilence(ProxySide revived) {
+    if (revived == ProxySide.UPSTREAM) {
+      upstreamSilent = false;
+    }
+    onEachConnection(Connection::resetIfSilent);
+  }
+
   Optional<LinkTap> newTap() {
     return Optional.ofNullable(taps).map(Supplier::get);
   }
@@ -226,6 +244,9 @@ final class Proxy {
       if (era.get() != acceptedIn) {
         connection.abort();
         return;
+      }
+      if (upstreamSilent) {
+        connection.silence();
       }
       try {
         connection.open(HostAndPort.parse(upstream));

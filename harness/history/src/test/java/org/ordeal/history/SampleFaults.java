@@ -27,7 +27,11 @@ public final class SampleFaults {
       case "reset" -> FaultTraits.of(Trait.CUTS_NETWORK);
       case "latency", "bandwidth" -> FaultTraits.of(Trait.SLOWS_NETWORK);
       case "power-loss" ->
-          of("The power of {nodes} was cut {at}.", Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED);
+          of(
+              "The power of {nodes} was cut {at}.",
+              Trait.ENDS_PROCESS,
+              Trait.DROPS_UNSYNCED,
+              Trait.SILENCES);
       case "disk-error" ->
           replaced(Trait.DEPOSES_LEADER, attributes)
               .withIf("read".equals(attributes.get("operation")), Trait.FAILS_READS)

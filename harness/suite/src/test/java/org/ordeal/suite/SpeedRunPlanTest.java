@@ -16,7 +16,13 @@ class SpeedRunPlanTest {
   private static final RunSpec SPEED = ORDINARY.withWarmUp(Duration.ofMinutes(1));
 
   @ParameterizedTest
-  @CsvSource({"none, true", "kill, true", "partition, false", "new-address, false"})
+  @CsvSource({
+    "none, true",
+    "kill, true",
+    "partition, false",
+    "new-address, false",
+    "power-loss, false"
+  })
   void shouldMeasureSpeedWithoutProxiesUnlessAFaultNeedsThem(String fault, boolean direct) {
     List<FaultRequest> faults = FaultRequest.parse(List.of(fault));
     Duration time = Duration.ofMinutes(2);

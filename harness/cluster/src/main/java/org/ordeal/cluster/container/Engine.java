@@ -154,6 +154,11 @@ record Engine(DockerClient client, String owner) {
         .exec();
   }
 
+  /** Takes a container off a network. Its connections there get no further packet from it. */
+  void detach(String containerId, String networkId) {
+    client.disconnectFromNetworkCmd().withNetworkId(networkId).withContainerId(containerId).exec();
+  }
+
   /** Returns the IPv4 ranges of all networks of the engine. */
   List<Subnet> subnets() {
     return client.listNetworksCmd().exec().stream()

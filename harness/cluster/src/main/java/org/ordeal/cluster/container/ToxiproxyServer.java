@@ -29,6 +29,7 @@ enum ToxiproxyServer {
           "-XX:+UseSerialGC",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow",
+          "-Djdk.net.hosts.file=/etc/hosts", // The C library may give one address of a name only.
           "-cp",
           Images.classPath(NodeProgram.ownClassPath()),
           ToxiproxyMain.class.getName());

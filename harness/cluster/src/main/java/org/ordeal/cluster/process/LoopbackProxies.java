@@ -1,11 +1,16 @@
 package org.ordeal.cluster.process;
 
 import eu.rekawek.toxiproxy.ToxiproxyClient;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.ordeal.cluster.runtime.ProxyLinks.ProxyServer;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
+import org.ordeal.faults.toxiproxy.ProxySide;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
 import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 
@@ -21,6 +26,22 @@ public record LoopbackProxies(EmbeddedToxiproxy server, SlotAddresses addresses)
   @Override
   public String listenAddress(PlannedNode from, PlannedNode to, int generation) {
     return addresses.viewAddress(from, to, generation);
+  }
+
+  @Override
+  public void powerOff(TargetNode node, List<NetworkLink> links)
+      throws FaultException, InterruptedException {
+    links.forEach(link -> server.silence(link.proxy().getName(), side(node, link)));
+    node.kill();
+  }
+
+  @Override
+  public void powerOn(TargetNode node, List<NetworkLink> links) {
+    links.forEach(link -> server.endSilence(link.proxy().getName(), side(node, link)));
+  }
+
+  private static ProxySide side(TargetNode node, NetworkLink link) {
+    return link.to().equals(node.name()) ? ProxySide.UPSTREAM : ProxySide.CLIENT;
   }
 
   @Override

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterRuntime.Launch;
@@ -21,6 +23,7 @@ import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
 import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.history.NodeKind;
@@ -49,6 +52,22 @@ public final class ProxyLinks {
      */
     String listenAddress(PlannedNode from, PlannedNode to, int generation);
 
+    /** Returns the {@code host:port} that the proxies before a port of a node dial. */
+    default String upstream(PlannedNode to, InetSocketAddress real) {
+      return HostPort.text(real);
+    }
+
+    /**
+     * Kills a node so that its peers get neither a close nor a refusal until {@link #powerOn}.
+     *
+     * @param links all links from and to the node
+     */
+    void powerOff(TargetNode node, List<NetworkLink> links)
+        throws FaultException, InterruptedException;
+
+    /** Ends all connections of the links of a {@link #powerOff}, and lets new ones pass. */
+    void powerOn(TargetNode node, List<NetworkLink> links) throws FaultException;
+
     /** Gives each connection of a proxy a tap; only a server in this JVM can. */
     default void tap(String proxy, Supplier<LinkTap> taps) {
       throw new UnsupportedOperationException("This runtime cannot show the traffic of " + proxy);
@@ -65,6 +84,7 @@ public final class ProxyLinks {
   private final ProxyServer server;
   private final List<ProxiedLink> links = new ArrayList<>();
   private final Map<PlannedNode, Integer> generations = new HashMap<>();
+  private final Set<String> powerless = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates every hosts file, and every proxy unless the addresses are direct. The proxies end with
@@ -90,7 +110,8 @@ public final class ProxyLinks {
           String name = from.name() + "-" + to.name() + "-" + port.name();
           try {
             Proxy proxy =
-                client.createProxy(name, HostPort.text(listen), HostPort.text(real.address()));
+                client.createProxy(
+                    name, HostPort.text(listen), server.upstream(to, real.address()));
             links.add(new ProxiedLink(from.name(), to.name(), port, proxy, real, server));
           } catch (IOException e) {
             throw new EnvironmentException(
@@ -122,6 +143,30 @@ public final class ProxyLinks {
 
   List<ProxiedLink> between(String from, String to) {
     return links.stream().filter(link -> link.from().equals(from) && link.to().equals(to)).toList();
+  }
+
+  /** Implements {@link org.ordeal.faults.FaultEnvironment#powerOff}. */
+  void powerOff(TargetNode node) throws FaultException, InterruptedException {
+    if (powerless.add(node.name())) {
+      server.powerOff(node, linksOf(node));
+    } else {
+      node.kill();
+    }
+  }
+
+  /** Implements {@link org.ordeal.faults.FaultEnvironment#powerOn}. */
+  void powerOn(TargetNode node) throws FaultException {
+    if (powerless.contains(node.name())) {
+      server.powerOn(node, linksOf(node));
+      powerless.remove(node.name());
+    }
+  }
+
+  private List<NetworkLink> linksOf(TargetNode node) {
+    return links.stream()
+        .filter(link -> link.from().equals(node.name()) || link.to().equals(node.name()))
+        .map(NetworkLink.class::cast)
+        .toList();
   }
 
   private String host(PlannedNode from, PlannedNode to) {

@@ -169,6 +169,16 @@ public final class ServingCluster implements RunningCluster {
   }
 
   @Override
+  public void powerOff(String node) throws FaultException, InterruptedException {
+    links.powerOff(node(node));
+  }
+
+  @Override
+  public void powerOn(String node) throws FaultException {
+    links.powerOn(node(node));
+  }
+
+  @Override
   public List<String> changeAddress(String node) throws FaultException {
     List<PlannedNode> viewers = new ArrayList<>();
     for (ClusterNode from : nodes) {

@@ -30,6 +30,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.findings.KnownDefect;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Precondition;
@@ -338,13 +339,17 @@ public record RunPlan(
 
   /**
    * Returns whether the nodes dial each other without proxies, which would distort a measurement of
-   * speed. Faults of the network, the taps on a program and access by address all need proxies.
+   * speed. Faults of the network, the silence of a dead machine, the taps on a program and access
+   * by address all need proxies.
    */
   public boolean dialsDirectly() {
     return request.load().measuresSpeed()
         && request.cluster().runtime().equals("process")
         && request.load().program() == null
         && !needs.requirements().containsKey(FaultRequirement.NETWORK)
+        && schedule().faults().stream()
+            .map(Schedule.Entry::traits)
+            .noneMatch(traits -> traits.has(Trait.SILENCES) && traits.has(Trait.ENDS_PROCESS))
         && !new ClusterSecurity(spec).signed();
   }
 

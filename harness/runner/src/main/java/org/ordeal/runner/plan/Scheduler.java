@@ -1,5 +1,6 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
 import static org.ordeal.history.FaultTraits.Trait.SILENCES;
 
@@ -172,12 +173,14 @@ final class Scheduler {
   /**
    * Lengthens a fault that closes no connection until the cluster has had the time to notice it.
    *
-   * <p>Peers learn of a killed process at once, but of a frozen or separated one by a timeout. A
-   * partition that ends sooner tests no fail-over, which is where messages are lost.
+   * <p>Peers learn of a killed process at once, but of a frozen, separated or powerless one by a
+   * timeout. A fault that ends sooner tests no fail-over, which is where messages are lost. A power
+   * loss of all brokers leaves none to take over.
    */
   static Entry outlasting(Entry step, long reactionMillis) {
     boolean silent = step.traits().has(SILENCES) && !step.target().kind().isClientOfBrokers();
-    return silent && step.durationMillis() > 0
+    boolean endsAll = step.traits().has(ENDS_PROCESS) && step.target() == FaultTarget.ALL;
+    return silent && !endsAll && step.durationMillis() > 0
         ? step.lasting(Math.max(step.durationMillis(), reactionMillis))
         : step;
   }

@@ -65,7 +65,7 @@ public final class FaultText {
     if (fault.traits().has(CUTS_NETWORK)) {
       return fill("{nodes} {was} cut off", fault);
     }
-    if (fault.traits().has(SILENCES)) {
+    if (fault.traits().has(SILENCES) && !fault.traits().has(ENDS_PROCESS)) {
       return fill("{nodes} {was} frozen", fault);
     }
     return fill(
