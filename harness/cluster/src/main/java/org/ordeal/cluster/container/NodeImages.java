@@ -112,8 +112,7 @@ final class NodeImages {
   static boolean isToxiproxy(Path program) {
     try {
       return Files.isExecutable(program)
-          && Files.readString(program, ISO_8859_1)
-              .contains("\npath\tgithub.com/Shopify/toxiproxy/");
+          && Files.readString(program, ISO_8859_1).contains("path\tgithub.com/Shopify/toxiproxy/");
     } catch (IOException unreadable) {
       return false;
     }

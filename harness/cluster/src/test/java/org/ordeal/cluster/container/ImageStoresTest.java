@@ -121,7 +121,8 @@ class ImageStoresTest {
   @CsvSource({"github.com/Shopify/toxiproxy/v2/cmd/server, true", "example.com/shop/server, false"})
   void shouldTakeAProgramNamedServerOnlyIfItIsToxiproxy(String module, boolean taken)
       throws IOException {
-    Path program = Files.writeString(directory.resolve("server"), "ELF\npath\t" + module + "\n");
+    Path program =
+        Files.writeString(directory.resolve("server"), "ELF\u0002path\t" + module + "\n");
     assertThat(program.toFile().setExecutable(true)).isTrue();
 
     assertThat(NodeImages.isToxiproxy(program)).isEqualTo(taken);
