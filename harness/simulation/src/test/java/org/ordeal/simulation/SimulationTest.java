@@ -3,8 +3,12 @@ package org.ordeal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,10 +22,13 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.scenes.JdkScenes;
 import org.ordeal.scenes.MemoryScenes;
 import org.ordeal.scenes.NetworkScenes;
 import org.ordeal.scenes.PairScenes;
 import org.ordeal.scenes.ThreadScenes;
+import org.ordeal.scenes.TransferScenes;
 import org.ordeal.simulation.SimulatingJvm.Played;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The simulation needs Linux.")
@@ -96,6 +103,42 @@ class SimulationTest {
   void shouldConnectProcessesAsTcpDoesAndReachNothingReal(String scene, String result)
       throws IOException {
     assertResult(NetworkScenes.class, scene, result);
+  }
+
+  private static Stream<Method> questions() {
+    return Stream.of(JdkScenes.class.getDeclaredMethods())
+        .filter(method -> Modifier.isPublic(method.getModifiers()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("questions")
+  void shouldAnswerAsTheRealJdkDoes(Method question) throws Exception {
+    String real = String.valueOf(question.invoke(null));
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Played played = jvm.play(JdkScenes.class, question.getName(), seed);
+      assertThat(played.result()).as("seed %d", seed).isEqualTo(real);
+      assertThat(played.doubts()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldSplitOnlyPacketsOfSeveralSegments() throws IOException {
+    assertResult(TransferScenes.class, "sendSmallMessages", "false false");
+    assertResult(TransferScenes.class, "sendSeveralSegments", "false true");
+  }
+
+  @Test
+  void shouldShortenALargeWriteWithSomeSeeds() throws IOException {
+    List<String> results = new ArrayList<>();
+    for (int seed = 1; seed <= 12; seed++) {
+      results.add(jvm.play(TransferScenes.class, "sendLargeMessages", seed).result());
+    }
+    assertThat(results).containsOnly("true true", "false true");
+  }
+
+  @Test
+  void shouldFreeTheLocksOfAKilledProcess() throws IOException {
+    assertResult(TransferScenes.class, "lockWhatAKilledProcessHeld", "true");
   }
 
   @Test

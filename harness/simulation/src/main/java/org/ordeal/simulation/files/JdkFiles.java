@@ -8,6 +8,7 @@ import java.io.RandomAccessFile;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.simulation.kernel.Reaches;
@@ -143,6 +144,9 @@ public final class JdkFiles {
 
   @Reaches("sun/nio/ch/UnixFileDispatcherImpl.unmap0")
   public static native int unmap(long address, long length);
+
+  @Reaches("sun/nio/ch/FileLockTable.add")
+  public static native void addLock(Object table, FileLock lock);
 
   @Reaches("java/nio/MappedMemoryUtils.force0")
   public static native void forceMapped(FileDescriptor file, long address, long length)

@@ -294,8 +294,4 @@ public final class ContentHooks {
     open.sync(!metadata);
     return 0;
   }
-
-  /** The JVM would refuse a restarted process the lock that its killed predecessor held. */
-  @Diverts(value = "sun/nio/ch/FileLockTable.checkList", when = "inside")
-  public static void allowLock(Object table, Object held, long position, long size) {}
 }

@@ -12,6 +12,7 @@ import org.ordeal.simulation.kernel.JdkThreads;
 import org.ordeal.simulation.kernel.Kernel;
 import org.ordeal.simulation.kernel.SimulatedThread;
 import org.ordeal.simulation.kernel.Tripwire;
+import org.ordeal.simulation.kernel.VirtualFacade;
 
 /** Makes the threads of simulated programs facades, and gives their waits to the kernel. */
 public final class ThreadHooks {
@@ -31,14 +32,18 @@ public final class ThreadHooks {
       throw new IllegalThreadStateException();
     } else {
       SimulatedThread caller = SimulatedThread.caller();
+      boolean interrupted = thread.isInterrupted();
       caller.kernel().start(caller.process(), thread);
+      if (interrupted) {
+        thread.interrupt();
+      }
     }
   }
 
   @Diverts("java/lang/ThreadBuilders.newVirtualThread")
   public static Thread newVirtual(
       @Nullable Executor scheduler, @Nullable String name, int flags, Runnable body) {
-    return new Thread(body, Objects.requireNonNullElse(name, "virtual"));
+    return new VirtualFacade(body, Objects.requireNonNullElse(name, "virtual"));
   }
 
   @Replaces("*.currentThread")

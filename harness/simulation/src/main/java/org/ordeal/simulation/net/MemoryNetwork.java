@@ -19,6 +19,12 @@ public final class MemoryNetwork {
   private static final int FIRST_FREE_PORT = 32_768;
   private static final int FREE_PORTS = 28_000;
 
+  /** The smallest segment that every host must accept (RFC 9293). */
+  private static final int SEGMENT_BYTES = 536;
+
+  private static final long SPLITS = Keys.of("splits");
+  private static final long SEND_BUFFERS = Keys.of("send buffers");
+
   private static @Nullable MemoryNetwork present;
 
   final Kernel kernel;
@@ -53,6 +59,34 @@ public final class MemoryNetwork {
     long now = kernel.nanos();
     boolean slow = Dice.oneIn(dice.roll(link, now / meanNanos), 100);
     return dice.delay(link, now, slow ? 10 * meanNanos : meanNanos);
+  }
+
+  /** Returns the time by which the second part of a split packet follows the first. */
+  long gapNanos(long link, long firstArrivalNanos) {
+    return dice.delay(Keys.of(SPLITS, link), firstArrivalNanos, meanNanos);
+  }
+
+  /**
+   * Returns how many bytes of a packet arrive first. One in four of those with several segments is
+   * split, and only between segments: no host splits a small write.
+   */
+  int firstPartBytes(long link, int packetBytes) {
+    int boundaries = (packetBytes - 1) / SEGMENT_BYTES;
+    if (boundaries == 0) {
+      return packetBytes;
+    }
+    long roll = dice.roll(Keys.of(SPLITS, link), kernel.nanos() / meanNanos);
+    return Dice.oneIn(roll, 4)
+        ? SEGMENT_BYTES * (1 + (int) Dice.below(Keys.of(roll, 0), boundaries))
+        : packetBytes;
+  }
+
+  /**
+   * Returns the size of a link's send buffer where its program sets none. Linux begins with room
+   * for some tens of segments, and may let it grow to megabytes.
+   */
+  int sendBufferBytes(long link) {
+    return (int) Dice.magnitude(dice.roll(Keys.of(SEND_BUFFERS, link)), 32 << 10, 2 << 20);
   }
 
   /**

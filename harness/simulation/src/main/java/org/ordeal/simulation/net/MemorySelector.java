@@ -30,6 +30,9 @@ final class MemorySelector extends AbstractSelector {
   private boolean woken;
   private int registered;
 
+  /** Keys that the present selection has selected, or found ready for more. */
+  private int updated;
+
   /** A channel of this provider. */
   interface SocketHolder {
     MemorySocket held();
@@ -130,7 +133,8 @@ final class MemorySelector extends AbstractSelector {
     }
   }
 
-  private int scan() {
+  /** Returns whether a key is ready, even if it was selected before. */
+  private boolean scan() {
     if (!cancelledKeys().isEmpty()) {
       cancelledKeys().forEach(key -> remove((MemoryKey) key));
       cancelledKeys().clear();
@@ -141,15 +145,16 @@ final class MemorySelector extends AbstractSelector {
       int due = key.due();
       key.candidate = due != 0;
       if (key.candidate) {
-        key.ready = due;
-        selected.add(key);
+        int known = selected.add(key) ? 0 : key.ready;
+        key.ready = known | due;
+        updated += key.ready == known ? 0 : 1;
         candidates.set(kept++, key);
       }
     }
     while (candidates.size() > kept) {
       candidates.removeLast();
     }
-    return kept;
+    return kept > 0;
   }
 
   private void remove(MemoryKey key) {
@@ -163,12 +168,13 @@ final class MemorySelector extends AbstractSelector {
   public int select(long timeoutMillis) {
     requireOpen();
     long deadline = kernel.nanos() + Math.min(timeoutMillis, 1L << 40) * 1_000_000;
-    if (woken || scan() > 0) {
-      return selectNow();
+    updated = 0;
+    if (woken || scan()) {
+      return scanAfterOthers();
     }
     Thread caller = Thread.currentThread();
-    int ready = 0;
-    while (ready == 0 && !woken && !caller.isInterrupted()) {
+    boolean ready = false;
+    while (!ready && !woken && !caller.isInterrupted()) {
       long left = deadline - kernel.nanos();
       if (timeoutMillis > 0 && left <= 0) {
         break;
@@ -183,7 +189,7 @@ final class MemorySelector extends AbstractSelector {
       ready = scan();
     }
     woken = false;
-    return ready;
+    return updated;
   }
 
   @Override
@@ -194,10 +200,16 @@ final class MemorySelector extends AbstractSelector {
   @Override
   public int selectNow() {
     requireOpen();
+    updated = 0;
+    return scanAfterOthers();
+  }
+
+  private int scanAfterOthers() {
     woken = false;
     // A loop over this call must not keep the processor, or the time would stand still.
     SimulatedThread.caller().delay(0);
-    return scan();
+    scan();
+    return updated;
   }
 
   @Override

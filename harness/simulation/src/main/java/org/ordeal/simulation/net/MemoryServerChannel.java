@@ -37,6 +37,7 @@ final class MemoryServerChannel extends ServerSocketChannel implements MemorySel
 
   MemoryServerChannel(SelectorProvider provider) {
     super(provider);
+    listener.channel = this;
   }
 
   @Override

@@ -1,11 +1,15 @@
 package org.ordeal.simulation.net;
 
 import java.io.Closeable;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
+import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.Channel;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +17,8 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.simulation.kernel.SimulatedProcess;
+import org.ordeal.simulation.kernel.SimulatedThread;
+import org.ordeal.simulation.kernel.VirtualFacade;
 
 /** A socket as a kernel keeps it, whichever API its process uses. It is closed with its process. */
 abstract sealed class MemorySocket implements Closeable permits TcpEnd, TcpListener {
@@ -37,8 +43,11 @@ abstract sealed class MemorySocket implements Closeable permits TcpEnd, TcpListe
   final MemoryNetwork network = MemoryNetwork.present();
   final SimulatedProcess process;
 
-  /** Only {@code SO_LINGER} has an effect. */
-  final Map<SocketOption<?>, Object> options = new HashMap<>(DEFAULT_OPTIONS);
+  /** The options that were set. Only {@code SO_LINGER} and the sizes of buffers have an effect. */
+  final Map<SocketOption<?>, Object> options = new HashMap<>();
+
+  /** The channel by which its program uses it; null for a plain socket. */
+  @Nullable Channel channel;
 
   final List<MemorySelector.MemoryKey> keys = new ArrayList<>(1);
   @Nullable InetSocketAddress local;
@@ -79,38 +88,62 @@ abstract sealed class MemorySocket implements Closeable permits TcpEnd, TcpListe
   }
 
   /**
-   * Blocks until an operation is ready. An interrupt closes the socket, as for a virtual thread.
+   * Blocks until an operation is ready. As in the JDK, an interrupt closes a channel, and the
+   * socket of a virtual thread; a platform thread goes on waiting for a plain socket.
    *
    * @param timeoutMillis 0 for none
    */
-  final void await(int operation, long timeoutMillis)
-      throws SocketException, SocketTimeoutException {
+  final void await(int operation, long timeoutMillis) throws IOException {
     long deadline = network.kernel.nanos() + timeoutMillis * 1_000_000;
-    Thread caller = Thread.currentThread();
-    while (!closed && (readyOperations() & operation) == 0) {
-      long left = deadline - network.kernel.nanos();
-      if (timeoutMillis > 0 && left <= 0) {
-        throw new SocketTimeoutException("Read timed out");
+    boolean interrupted = false;
+    try {
+      closeChannelIfInterrupted();
+      while (!closed && (readyOperations() & operation) == 0) {
+        long left = deadline - network.kernel.nanos();
+        if (timeoutMillis > 0 && left <= 0) {
+          throw new SocketTimeoutException("Read timed out");
+        }
+        interrupted |= Thread.interrupted(); // or no park would wait
+        if (interrupted && SimulatedThread.caller().facade() instanceof VirtualFacade) {
+          close();
+          throw new SocketException("Closed by interrupt");
+        }
+        park(timeoutMillis > 0 ? left : 0);
+        closeChannelIfInterrupted();
       }
-      if (caller.isInterrupted()) {
-        close();
-        throw new SocketException("Closed by interrupt");
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
       }
-      waiters.add(caller);
-      if (timeoutMillis > 0) {
-        LockSupport.parkNanos(left);
-      } else {
-        LockSupport.park();
-      }
-      waiters.remove(caller);
     }
     if (closed) {
-      throw new SocketException("Socket closed");
+      throw channel == null
+          ? new SocketException("Socket closed")
+          : new AsynchronousCloseException();
     }
   }
 
+  private void closeChannelIfInterrupted() throws IOException {
+    if (channel != null && Thread.currentThread().isInterrupted()) {
+      channel.close();
+      throw new ClosedByInterruptException();
+    }
+  }
+
+  /** Waits for {@link #changed}; 0 stands for no timeout. */
+  private void park(long timeoutNanos) {
+    Thread caller = Thread.currentThread();
+    waiters.add(caller);
+    if (timeoutNanos > 0) {
+      LockSupport.parkNanos(timeoutNanos);
+    } else {
+      LockSupport.park();
+    }
+    waiters.remove(caller);
+  }
+
   final <T> T option(SocketOption<T> option) {
-    Object value = options.get(option);
+    Object value = options.getOrDefault(option, DEFAULT_OPTIONS.get(option));
     if (value == null) {
       throw new UnsupportedOperationException("'" + option + "' not supported");
     }

@@ -1,6 +1,8 @@
 package org.ordeal.simulation.net;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -24,8 +26,21 @@ final class MemorySocketChannel extends SocketChannel implements MemorySelector.
 
   /** The same end as a {@code Socket}, which would otherwise keep a state of its own. */
   private final class ChannelSocket extends Socket {
-    ChannelSocket() throws SocketException {
-      super(new MemorySocketImpl(end));
+    private final MemorySocketImpl streams;
+
+    ChannelSocket(MemorySocketImpl streams) throws SocketException {
+      super(streams);
+      this.streams = streams;
+    }
+
+    @Override
+    public InputStream getInputStream() {
+      return streams.getInputStream();
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+      return streams.getOutputStream();
     }
 
     @Override
@@ -77,6 +92,7 @@ final class MemorySocketChannel extends SocketChannel implements MemorySelector.
   MemorySocketChannel(SelectorProvider provider, TcpEnd end) {
     super(provider);
     this.end = end;
+    end.channel = this;
   }
 
   @Override
@@ -150,17 +166,17 @@ final class MemorySocketChannel extends SocketChannel implements MemorySelector.
 
   @Override
   public int write(ByteBuffer from) throws IOException {
-    int written = 0;
-    do {
-      written += (int) write(new ByteBuffer[] {from}, 0, 1);
-    } while (isBlocking() && from.hasRemaining());
-    return written;
+    return (int) write(new ByteBuffer[] {from}, 0, 1);
   }
 
   @Override
   public long write(ByteBuffer[] buffers, int first, int count) throws IOException {
-    prepare(SelectionKey.OP_WRITE);
-    return end.write(buffers, first, count);
+    long written = 0;
+    do {
+      prepare(SelectionKey.OP_WRITE);
+      written += end.write(buffers, first, count);
+    } while (isBlocking() && TcpEnd.remaining(buffers, first, count) > 0);
+    return written;
   }
 
   @Override
@@ -179,7 +195,7 @@ final class MemorySocketChannel extends SocketChannel implements MemorySelector.
   public Socket socket() {
     if (adaptor == null) {
       try {
-        adaptor = new ChannelSocket();
+        adaptor = new ChannelSocket(new MemorySocketImpl(end));
       } catch (SocketException declaredOnly) {
         throw new IllegalStateException(declaredOnly);
       }

@@ -63,6 +63,7 @@ final class MemorySocketImpl extends SocketImpl {
   @Override
   protected void listen(int backlog) throws IOException {
     TcpListener listener = new TcpListener();
+    listener.options.putAll(socket.options);
     InetSocketAddress bound = socket.local;
     socket.close();
     socket = listener;

@@ -20,11 +20,17 @@ import org.ordeal.simulation.kernel.Keys;
 import org.ordeal.simulation.kernel.SimulatedProcess;
 import org.ordeal.simulation.kernel.SimulatedThread;
 
-/** One end of a TCP connection. What it sends arrives in order, and nothing is lost. */
+/**
+ * One end of a TCP connection. What it sends arrives in order, and nothing is lost. As on Linux, a
+ * write is short if it does not fit into the send buffer, which holds the bytes that travel and
+ * those for which the peer's receive buffer has no room.
+ */
 final class TcpEnd extends MemorySocket {
 
-  /** Bytes that may be sent and not yet read: Linux's buffers of both ends. */
-  private static final int WINDOW_BYTES = 4 << 20;
+  private static final int MIN_BUFFER_BYTES = 2 << 10;
+
+  /** The size of a receive buffer unless its program sets another, and the limit of all sizes. */
+  private static final int MAX_BUFFER_BYTES = 4 << 20;
 
   /**
    * Writes that follow each other within this time arrive together, as on a real host. With a delay
@@ -49,6 +55,8 @@ final class TcpEnd extends MemorySocket {
   private boolean peerFinished;
   private boolean reset;
   private int unreadByPeer;
+  private int travelling;
+  private int defaultSendBytes;
   private int refusedWrites;
   private long lastSentNanos = Long.MIN_VALUE / 2;
   private long lastArrivalNanos;
@@ -82,6 +90,7 @@ final class TcpEnd extends MemorySocket {
     if (local == null) {
       bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
+    defaultSendBytes = network.sendBufferBytes(link);
     remote = target;
     connecting = true;
     send(() -> reach(target));
@@ -100,6 +109,8 @@ final class TcpEnd extends MemorySocket {
     }
     TcpEnd accepted = new TcpEnd(listener.process);
     accepted.link = ~link;
+    accepted.defaultSendBytes = network.sendBufferBytes(~link);
+    accepted.options.putAll(listener.options);
     accepted.local = listener.local;
     // A listener learns the address of its peer, and no name.
     InetSocketAddress own = Objects.requireNonNull(local);
@@ -130,7 +141,23 @@ final class TcpEnd extends MemorySocket {
       return connecting && answered ? OP_CONNECT : 0;
     }
     boolean readable = !received.isEmpty() || peerFinished || reset || inputShut;
-    return (readable ? OP_READ : 0) | (unreadByPeer < WINDOW_BYTES || reset ? OP_WRITE : 0);
+    return (readable ? OP_READ : 0) | (room() > 0 || reset ? OP_WRITE : 0);
+  }
+
+  /** Returns the free bytes of the send buffer. Linux doubles the size that a program asks for. */
+  private int room() {
+    int sendBytes =
+        options.get(StandardSocketOptions.SO_SNDBUF) instanceof Integer asked
+            ? 2 * Math.clamp(asked, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES)
+            : defaultSendBytes;
+    int waiting = Math.max(travelling, unreadByPeer - Objects.requireNonNull(peer).receiveBytes());
+    return Math.max(0, sendBytes - waiting);
+  }
+
+  private int receiveBytes() {
+    return options.get(StandardSocketOptions.SO_RCVBUF) instanceof Integer asked
+        ? Math.clamp(asked, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES)
+        : MAX_BUFFER_BYTES;
   }
 
   int available() {
@@ -164,23 +191,36 @@ final class TcpEnd extends MemorySocket {
   }
 
   private void wasRead(int bytes) {
-    boolean wasFull = unreadByPeer >= WINDOW_BYTES;
+    boolean wasFull = room() == 0;
     unreadByPeer -= bytes;
     if (wasFull) {
       changed();
     }
   }
 
-  /** Writes as much as the window allows, without blocking. */
+  private void hasArrived(int bytes) {
+    boolean wasFull = room() == 0;
+    travelling -= bytes;
+    if (wasFull) {
+      changed();
+    }
+  }
+
+  static long remaining(ByteBuffer[] buffers, int first, int count) {
+    long bytes = 0;
+    for (int i = first; i < first + count; i++) {
+      bytes += buffers[i].remaining();
+    }
+    return bytes;
+  }
+
+  /** Writes as much as the send buffer takes, without blocking. */
   int write(ByteBuffer[] buffers, int first, int count) throws IOException {
     if (reset || outputShut) {
       throw new SocketException("Broken pipe");
     }
-    long wanted = 0;
-    for (int i = first; i < first + count; i++) {
-      wanted += buffers[i].remaining();
-    }
-    byte[] packet = new byte[(int) Math.min(wanted, WINDOW_BYTES - unreadByPeer)];
+    long wanted = remaining(buffers, first, count);
+    byte[] packet = new byte[(int) Math.min(wanted, room())];
     for (int i = first, at = 0; at < packet.length; i++) {
       int length = Math.min(buffers[i].remaining(), packet.length - at);
       buffers[i].get(packet, at, length);
@@ -189,8 +229,8 @@ final class TcpEnd extends MemorySocket {
     if (packet.length > 0) {
       SimulatedThread.caller().didSend();
       unreadByPeer += packet.length;
-      TcpEnd other = Objects.requireNonNull(peer);
-      send(() -> other.receive(packet));
+      travelling += packet.length;
+      transmit(packet);
       refusedWrites = 0;
     } else if (wanted > 0 && ++refusedWrites > SPINNING_WRITES) {
       SimulatedThread.caller().delay(SPIN_PAUSE_NANOS);
@@ -198,11 +238,25 @@ final class TcpEnd extends MemorySocket {
     return packet.length;
   }
 
-  private void receive(byte[] packet) {
+  private void transmit(byte[] packet) {
+    int head = network.firstPartBytes(link, packet.length);
+    send(() -> deliver(ByteBuffer.wrap(packet, 0, head)));
+    if (head < packet.length) {
+      lastArrivalNanos += network.gapNanos(link, lastArrivalNanos);
+      send(() -> deliver(ByteBuffer.wrap(packet, head, packet.length - head)));
+    }
+  }
+
+  private void deliver(ByteBuffer part) {
+    hasArrived(part.remaining());
+    Objects.requireNonNull(peer).receive(part);
+  }
+
+  private void receive(ByteBuffer part) {
     if (closed) {
       sendReset();
     } else {
-      received.add(ByteBuffer.wrap(packet));
+      received.add(part);
       changed();
     }
   }
