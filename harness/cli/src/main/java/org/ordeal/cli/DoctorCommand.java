@@ -9,6 +9,7 @@ import org.ordeal.cluster.container.ContainerRuntime;
 import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.cluster.runtime.Doctor;
 import org.ordeal.cluster.runtime.Doctor.Diagnosis;
+import org.ordeal.cluster.simulation.worker.SimulationDoctor;
 import org.ordeal.model.failure.ExitCode;
 import picocli.CommandLine.Command;
 
@@ -20,11 +21,12 @@ import picocli.CommandLine.Command;
 final class DoctorCommand extends Subcommand {
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     PrintWriter out = out();
     ProcessRuntime.sweep(out::println);
     ContainerRuntime.sweep(out::println);
     List<Diagnosis> diagnoses = new ArrayList<>(Doctor.examine());
+    diagnoses.add(SimulationDoctor.examine());
     diagnoses.addAll(ContainerDoctor.examine());
     boolean fit = diagnoses.stream().noneMatch(one -> one.state() == Doctor.Health.FATAL);
     for (Diagnosis diagnosis : diagnoses) {

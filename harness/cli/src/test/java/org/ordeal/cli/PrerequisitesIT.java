@@ -72,6 +72,14 @@ class PrerequisitesIT {
   }
 
   @Test
+  void shouldTryTheSimulation() throws Exception {
+    assertThat(doctor("simulation")).startsWith("ok");
+    assertThat(doctor("simulation", "ORDEAL_SIMULATION_JAVA_OPTIONS=-XX:+NoSuchFlag"))
+        .startsWith("missing")
+        .contains("NoSuchFlag");
+  }
+
+  @Test
   void shouldQuoteASetprivThatIsTooOld() throws Exception {
     Path old = programs.resolve("setpriv");
     Files.writeString(old, "#!/bin/sh\necho \"setpriv: unrecognized option '$1'\" >&2\nexit 1\n");

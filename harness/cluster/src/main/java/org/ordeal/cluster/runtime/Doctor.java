@@ -14,7 +14,6 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
-import org.ordeal.model.run.RunSpec.Servers;
 
 /** Checks a machine and reports what can run on it. Leaves nothing behind. */
 public final class Doctor {
@@ -56,13 +55,12 @@ public final class Doctor {
     }
   }
 
-  /** Checks all prerequisites except container engines. */
+  /** Checks all prerequisites except the simulation and container engines. */
   public static List<Diagnosis> examine() {
     return List.of(
         java(),
         brokerJvm(),
         linux(),
-        simulation(),
         addresses(),
         memory(),
         cache(Machine.cache("slots")),
@@ -73,7 +71,7 @@ public final class Doctor {
         clockLibrary(NodeClock.available()));
   }
 
-  /** An older Java cannot load this class: the launcher reports that. */
+  /** The launcher starts no other release than the one that the simulation knows. */
   private static Diagnosis java() {
     return Diagnosis.ok(
         "JDK", "Java %s in %s.".formatted(Runtime.version(), System.getProperty("java.home")));
@@ -90,13 +88,6 @@ public final class Doctor {
                     System.getProperty("os.name"),
                     System.getProperty("os.version"),
                     Runtime.getRuntime().availableProcessors())));
-  }
-
-  private static Diagnosis simulation() {
-    return Runtimes.named(Servers.SIMULATION)
-        .missing()
-        .map(why -> Diagnosis.missing("simulation", why))
-        .orElse(Diagnosis.ok("simulation", "This JDK can simulate clusters."));
   }
 
   private static Diagnosis addresses() {
