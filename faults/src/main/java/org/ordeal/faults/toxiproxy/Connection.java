@@ -13,7 +13,9 @@ import io.netty.util.NetUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +57,6 @@ final class Connection {
    */
   void open(HostAndPort address) {
     client.pipeline().addLast(clientRelay);
-    if (silent) {
-      return;
-    }
     InetAddress literal = NetUtil.createInetAddressFromIpAddressString(address.host());
     if (literal != null) {
       dial(new InetAddress[] {literal}, address.port(), 0);
@@ -71,6 +70,13 @@ final class Connection {
               InetAddress[] found = lookUp(address);
               loop().execute(() -> dial(found, address.port(), 0));
             });
+  }
+
+  /** Dials nobody and answers nothing, until a reset ends the connection after the timeout. */
+  void openSilently(Duration timeout) {
+    client.pipeline().addLast(clientRelay);
+    silence();
+    var _ = loop().schedule(this::resetIfSilent, timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -136,10 +137,11 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
    * are accepted and stay silent too. No toxic can do this: a proxy closes a new connection that
    * its upstream refuses.
    *
+   * @param dialTimeout time after which such a new connection is reset
    * @throws IllegalArgumentException if there is no proxy of that name
    */
-  public void silence(String proxy, ProxySide dead) {
-    named(proxy).silence(dead);
+  public void silence(String proxy, ProxySide dead, Duration dialTimeout) {
+    named(proxy).silence(dead, dialTimeout);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,9 @@ final class Proxy {
   private volatile @Nullable Supplier<LinkTap> taps;
   private volatile String listen;
   private volatile String upstream;
-  private volatile boolean upstreamSilent;
+
+  /** Time for which a new connection is held; null unless the upstream is silent. */
+  private volatile @Nullable Duration dialTimeout;
 
   private volatile @Nullable Channel listener;
 
@@ -175,10 +178,10 @@ final class Proxy {
   }
 
   /** Silences the present connections, and for a dead upstream the future ones too. */
-  void silence(ProxySide dead) {
+  void silence(ProxySide dead, Duration timeoutOfDials) {
     // First this, so that a connection that is accepted meanwhile is not missed.
     if (dead == ProxySide.UPSTREAM) {
-      upstreamSilent = true;
+      dialTimeout = timeoutOfDials;
     }
     onEachConnection(Connection::silence);
   }
@@ -186,7 +189,7 @@ final class Proxy {
   /** Resets the silent connections. */
   void endSilence(ProxySide revived) {
     if (revived == ProxySide.UPSTREAM) {
-      upstreamSilent = false;
+      dialTimeout = null;
     }
     onEachConnection(Connection::resetIfSilent);
   }
@@ -245,8 +248,10 @@ final class Proxy {
         connection.abort();
         return;
       }
-      if (upstreamSilent) {
-        connection.silence();
+      Duration silence = dialTimeout;
+      if (silence != null) {
+        connection.openSilently(silence);
+        return;
       }
       try {
         connection.open(HostAndPort.parse(upstream));

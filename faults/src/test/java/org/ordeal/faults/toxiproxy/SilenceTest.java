@@ -24,6 +24,7 @@ import org.ordeal.faults.toxiproxy.TestConnection.Ending;
 class SilenceTest {
   private static final String LINK = "link";
   private static final Duration A_WHILE = Duration.ofMillis(200);
+  private static final Duration NEVER = Duration.ofDays(1);
 
   private EmbeddedToxiproxy toxiproxy;
   private ServerSocket upstream;
@@ -55,7 +56,7 @@ class SilenceTest {
   void shouldNeitherCloseNorRefuseUntilTheUpstreamIsBack() throws IOException {
     try (TestConnection old = TestConnection.to(proxy)) {
       try (Socket served = accept(old)) {
-        toxiproxy.silence(LINK, ProxySide.UPSTREAM);
+        toxiproxy.silence(LINK, ProxySide.UPSTREAM, NEVER);
         served.getOutputStream().write('b');
       }
       upstream.close();
@@ -77,10 +78,25 @@ class SilenceTest {
   }
 
   @Test
+  void shouldEndOnlyANewConnectionWhenItsDialWouldHaveTimedOut() throws IOException {
+    try (TestConnection old = TestConnection.to(proxy);
+        Socket _ = accept(old)) {
+      toxiproxy.silence(LINK, ProxySide.UPSTREAM, A_WHILE);
+      long begun = System.nanoTime();
+      try (TestConnection fresh = TestConnection.to(proxy)) {
+        assertThat(fresh.awaitEnd()).isEqualTo(Ending.RESET);
+      }
+
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(A_WHILE);
+      assertThat(old.silentFor(A_WHILE)).isTrue();
+    }
+  }
+
+  @Test
   void shouldHideTheEndOfAClientAndPassNewConnections() throws IOException {
     try (TestConnection dying = TestConnection.to(proxy);
         Socket served = accept(dying)) {
-      toxiproxy.silence(LINK, ProxySide.CLIENT);
+      toxiproxy.silence(LINK, ProxySide.CLIENT, NEVER);
       dying.socket().close();
 
       served.setSoTimeout((int) A_WHILE.toMillis());
@@ -102,13 +118,13 @@ class SilenceTest {
     try (TestConnection old = TestConnection.to(proxy)) {
       try (Socket _ = accept(old)) {
         var partition = proxy.toxics().timeout("partition", ToxicDirection.DOWNSTREAM, 0);
-        toxiproxy.silence(LINK, ProxySide.UPSTREAM);
+        toxiproxy.silence(LINK, ProxySide.UPSTREAM, NEVER);
         partition.remove();
       }
       assertThat(old.silentFor(A_WHILE)).isTrue();
     }
     upstream.close();
-    toxiproxy.silence(LINK, ProxySide.CLIENT);
+    toxiproxy.silence(LINK, ProxySide.CLIENT, NEVER);
     toxiproxy.endSilence(LINK, ProxySide.CLIENT);
 
     try (TestConnection fresh = TestConnection.to(proxy)) {

@@ -6,12 +6,13 @@ import static eu.rekawek.toxiproxy.model.ToxicDirection.UPSTREAM;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Set;
+import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.faults.toxiproxy.ToxiproxyMain;
 
 /**
- * Stand-ins for the ports of a machine without power, which accept connections and never answer.
+ * Stand-ins for the ports of a machine without power, which hold a connection without an answer for
+ * {@link ProxyLinks#DIAL_TIMEOUT}.
  *
  * <p>Toxiproxy closes a new connection if it cannot reach the upstream, and all connections if the
  * upstream is changed. So the name of each upstream has two addresses: {@link #HOST}, where nobody
@@ -24,16 +25,13 @@ record SilentPorts(ToxiproxyClient toxiproxy, Set<Integer> ports) {
   /** An address within Toxiproxy's container. At 127.0.0.1, a dial could connect to itself. */
   static final String HOST = "127.0.0.2";
 
-  private static final long UNTIL_CLOSED_MILLIS = Duration.ofDays(365).toMillis();
-
   void open() throws IOException {
     for (int port : ports) {
       // Any upstream that accepts will do. The proxy gets its port only when it is silent.
       Proxy proxy =
           toxiproxy.createProxy(name(port), "127.0.0.1:0", "127.0.0.1:" + ToxiproxyMain.PORT);
       proxy.toxics().timeout("requests", UPSTREAM, 0);
-      proxy.toxics().slowClose("close", DOWNSTREAM, UNTIL_CLOSED_MILLIS);
-      proxy.toxics().timeout("answers", DOWNSTREAM, 0);
+      proxy.toxics().timeout("answers", DOWNSTREAM, ProxyLinks.DIAL_TIMEOUT.toMillis());
       proxy.setListen(HOST + ":" + port);
     }
   }

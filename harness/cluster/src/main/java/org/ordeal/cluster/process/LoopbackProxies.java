@@ -4,6 +4,7 @@ import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.cluster.runtime.ProxyLinks.ProxyServer;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NetworkLink;
@@ -31,7 +32,8 @@ public record LoopbackProxies(EmbeddedToxiproxy server, SlotAddresses addresses)
   @Override
   public void powerOff(TargetNode node, List<NetworkLink> links)
       throws FaultException, InterruptedException {
-    links.forEach(link -> server.silence(link.proxy().getName(), side(node, link)));
+    links.forEach(
+        link -> server.silence(link.proxy().getName(), side(node, link), ProxyLinks.DIAL_TIMEOUT));
     node.kill();
   }
 

@@ -39,6 +39,13 @@ public final class ProxyLinks {
   /** Number of further addresses that a node takes in turn. It never gets its first one back. */
   public static final int GENERATIONS = 5;
 
+  /**
+   * Time after which a new connection to a machine without power fails. On a network its dial would
+   * time out, in Apache RocketMQ after 5 s at most, but a proxy has to accept it. If it stayed
+   * open, a slave would wait for the handshake of its dead master until that is back.
+   */
+  public static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
+
   /** The Toxiproxy server of a runtime. */
   public interface ProxyServer {
 

@@ -74,6 +74,7 @@ class SilentPowerLossIT {
       assertThat(first.tookEffect()).isTrue();
       old.getOutputStream().write(0);
       assertThat(link.probe(0, SILENCE).outcome()).isEqualTo(Outcome.SILENT);
+      assertThat(link.probe(0, TIMEOUT).outcome()).isIn(Outcome.CLOSED, Outcome.RESET);
       old.setSoTimeout(1);
       assertThatThrownBy(old.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
 
