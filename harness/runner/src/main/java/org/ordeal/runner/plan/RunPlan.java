@@ -29,7 +29,6 @@ import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
-import org.ordeal.findings.KnownDefect;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
@@ -509,9 +508,7 @@ public record RunPlan(
     }
     properties.putAll(workload.brokerProperties());
     // Older releases can lose a wake-up, and would then wait for the whole interval.
-    boolean wakesUp =
-        new KnownDefect.Releases("5.5.1", false, null, List.of())
-            .contain(Systems.traits(request.system()).release());
+    boolean wakesUp = Systems.traits(request.system()).isAtLeast("5.5.1");
     if (savesProcessors && wakesUp && workload.features().contains(Feature.TRANSACTIONS.label())) {
       properties.putAll(HarnessSetting.TRANSACTION_BATCHES.settings());
     }
