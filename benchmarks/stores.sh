@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The check of stores. Jazzer looks for file contents that crash it. Then it reads a store of 10 GiB with a heap
-# of 256 MiB, by turns with cat: from the disk, and from the page cache. Needs 11 GiB in TMPDIR. About 3 minutes.
+# of 256 MiB, trial included, by turns with cat: from the disk, and from the page cache. Needs 11 GiB in TMPDIR.
 #
 #   benchmarks/stores.sh [SECONDS]   of fuzzing; default: 60
 set -euo pipefail
@@ -31,5 +31,5 @@ for from in disk cache; do
   time find large -type f -exec cat {} + >/dev/null
   [[ $from == cache ]] || evict
   TIMEFORMAT="ordeal check, from the $from: %1R s"
-  time ORDEAL_JAVA_OPTIONS=-Xmx256m "$root/ordeal" check large
+  time ORDEAL_JAVA_OPTIONS=-Xmx256m "$root/ordeal" check large --system 5.5.1
 done

@@ -12,9 +12,11 @@ class StoreCommandTest {
   @TempDir Path store;
 
   @Test
-  void shouldTellSoundDamagedAndMissingStoresByExitCode() throws IOException {
+  void shouldTellUntriedDamagedAndMissingStoresByExitCode() throws IOException {
     Files.createDirectory(store.resolve("commitlog"));
-    assertThat(CommandRun.of("check", store.toString()).code()).isZero();
+    CommandRun untried = CommandRun.of("check", store.toString());
+    assertThat(untried.code()).isEqualTo(2);
+    assertThat(untried.output()).contains("--system");
     assertThat(CommandRun.of("check", store.toString(), "nowhere").code()).isEqualTo(64);
     Files.createFile(store.resolve("epochFileCheckpoint"));
     CommandRun damaged = CommandRun.of("check", store.toString(), "--json");

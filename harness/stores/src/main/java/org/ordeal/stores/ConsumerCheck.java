@@ -16,6 +16,7 @@ import org.ordeal.history.text.Plurals;
 import org.ordeal.model.configuration.Retention;
 import org.ordeal.stores.ConfigFile.ConfigState;
 import org.ordeal.stores.StoreMetadata.StoredProgress;
+import org.ordeal.stores.TrialOutcome.Started;
 
 /**
  * Works out what each group, each delay level and the timers will get from one store.
@@ -33,6 +34,12 @@ record ConsumerCheck(StoreScan store, List<StoreScan> replicas, boolean slave) {
       "CID_(RMQ_SYS|ONS).*|(TOOLS|FILTERSRV)_CONSUMER|SELF_TEST_C_GROUP";
 
   void run() {
+    if (store.deliveries != null) {
+      boolean lags = replicas.stream().anyMatch(other -> other.end > store.end);
+      // A slave copies the wheel's progress before the deliveries in the log.
+      store.deliveries.finish(
+          due -> lags && due > store.newestMillis - SAVE_MILLIS && due < store.timersReadMillis);
+    }
     store.metadata.progress.forEach(this::follow);
     for (QueueScan queue : store.queues.values()) {
       if (queue.topic.equals(StoreMetadata.DELAYS)
@@ -44,6 +51,27 @@ record ConsumerCheck(StoreScan store, List<StoreScan> replicas, boolean slave) {
     checkLostOffsets();
     checkLostDelays();
     checkLostGroups();
+    if (store.trial instanceof Started started) {
+      compareTables(started);
+    }
+  }
+
+  /** Reports the offsets and topics that the files have, and the broker has not loaded. */
+  private void compareTables(Started started) {
+    for (StoredProgress stored : store.metadata.progress) {
+      if (stored.isGroup() && started.offsetOf(stored) != stored.offset()) {
+        store.found.add(
+            DamageKind.LOST_PROGRESS,
+            "The broker does not load the offsets of %s".formatted(stored.consumer()));
+      }
+    }
+    store
+        .metadata
+        .topicNames()
+        .filter(topic -> !started.topics().contains(topic.replace("\"", "")))
+        .forEach(
+            topic ->
+                store.found.add(DamageKind.MISSING_TOPIC, "The broker does not load " + topic));
   }
 
   /** A slave copies progress before messages, so the longest replica of a queue counts. */
@@ -65,11 +93,16 @@ record ConsumerCheck(StoreScan store, List<StoreScan> replicas, boolean slave) {
     if (closed) {
       store.found.add(DamageKind.CLOSED_QUEUE, what);
     } else if (one.offset() > end && store.metadata.hasQueueFiles(one.topic(), queue != null)) {
-      if (!one.isGroup() && !store.metadata.before5 && !store.running) {
-        store.found.notes.add(what + ". The next start corrects that; for timers, from 5.3.2 on.");
+      if (!one.isGroup() && store.trial instanceof Started started) {
+        skipped = Math.max(0, started.offsetOf(one) - end);
+      } else if (one.isGroup() || store.metadata.before5 || store.running) {
+        skipped = one.offset() - end;
+      }
+      if (skipped == 0) {
+        boolean seen = store.trial instanceof Started;
+        store.found.notes.add(what + (seen ? ". The start corrected that." : "."));
       } else {
         store.found.add(DamageKind.PROGRESS_AHEAD, what);
-        skipped = one.offset() - end;
       }
     }
     if (queue != null && queue.checked) {
@@ -77,13 +110,19 @@ record ConsumerCheck(StoreScan store, List<StoreScan> replicas, boolean slave) {
       long left = Math.max(0, queue.nextOffset - from);
       long blocked = closed ? left : Math.min(left, store.found.blockedFrom(name, from));
       boolean timers = one.topic().equals(TimerScan.TOPIC);
+      // The wheel holds timers from before its offset, or has passed over them.
+      long withheld =
+          timers
+              ? Math.max(0, store.found.blockedFrom(name, 0) - blocked - store.blockedTimers)
+              : 0;
+      long inWheel = timers ? Math.max(0, store.pendingTimers - withheld) : 0;
       store.backlogs.add(
           new Backlog(
               one.consumer(),
               name,
               one.offset(),
-              left - blocked + (timers ? store.pendingTimers : 0),
-              blocked + (timers ? store.blockedTimers : 0),
+              left - blocked + inWheel,
+              blocked + (timers ? withheld + store.blockedTimers : 0),
               gone(one, queue),
               skipped));
     } else if (skipped > 0) {

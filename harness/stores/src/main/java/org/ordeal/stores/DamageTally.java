@@ -42,17 +42,20 @@ final class DamageTally {
   /** The furthest position of the log to which a wrong queue entry reaches. */
   final LongAccumulator wrongEnd = new LongAccumulator(Math::max, 0);
 
-  /** The queue of each message that gets its entry only at the next start. */
+  /** The queue of each message that has no entry yet, and may get one at the next start. */
   final Multiset<String> undispatched = TreeMultiset.create();
 
   private long listed;
 
-  List<String> allNotes() {
+  /** Takes whether a broker was seen to add the undispatched messages to their queues. */
+  List<String> allNotes(boolean dispatched) {
     List<String> all = new ArrayList<>(notes);
     Set<String> queues = undispatched.elementSet();
     if (!queues.isEmpty()) {
       all.add(
-          "The next start adds %s of the log to %s%s."
+          (dispatched
+                  ? "The start added %s of the log to %s%s."
+                  : "The queues lack %s of the log, which a start may add: %s%s.")
               .formatted(
                   Plurals.counted(undispatched.size(), "message"),
                   String.join(", ", Iterables.limit(queues, MAX_NAMED_QUEUES)),

@@ -25,6 +25,9 @@ final class FileInventory {
   /** Two slots of 32 bytes for each second of a week, whatever the settings are. */
   static final long WHEEL_BYTES = 7 * 86_400 * 2 * 32;
 
+  /** The size of each file of DLedger's index, for which RocketMQ has no setting. */
+  static final long LEDGER_INDEX_BYTES = 5 * 1024 * 1024 * 32;
+
   private static final List<String> FILES =
       List.of("checkpoint", "lock", "timerwheel", "config/timercheck");
   private static final List<String> FOLDERS =
@@ -55,6 +58,9 @@ final class FileInventory {
   /** Files of a wrong size, with the right one. */
   final Map<Path, Long> misfits = new TreeMap<>();
 
+  /** Last files of their sequences that are empty. Only some releases start with them. */
+  final Set<Path> emptyFiles = new TreeSet<>();
+
   private final List<String> assumed = new ArrayList<>();
   private final StoreSource source;
   private final DamageTally found;
@@ -69,6 +75,7 @@ final class FileInventory {
     Path root = source.root();
     Stream.concat(FILES.stream(), StoreMetadata.configNames())
         .forEach(name -> requireFile(root.resolve(name)));
+    requireFile(root.resolve("brokerIdentity"));
     FOLDERS.forEach(name -> requireFolder(root.resolve(name)));
     source.logFolders().forEach(this::requireFolder);
     if (!before5) {
@@ -164,10 +171,9 @@ final class FileInventory {
   /** Checks the files of DLedger's index, whose content is not read. */
   void checkLedgerIndex(Path ledger) {
     NumberedFiles index = new NumberedFiles(List.of(ledger.resolve("index")), 0);
-    check(index, index.fileBytes, true);
+    check(index, LEDGER_INDEX_BYTES, true);
   }
 
-  /** From 5.1.3, a start deletes an empty last file, except one of DLedger. */
   private void check(NumberedFiles all, long size, boolean ofDledger) {
     all.strays.forEach(file -> obstacle(DamageKind.STRAY_FILE, file, ""));
     for (Path folder : all.folders) {
@@ -195,16 +201,17 @@ final class FileInventory {
         (position, file) -> {
           if (file.toFile().length() > 0 || !position.equals(all.files.lastKey())) {
             requireSize(file, size);
-          } else if (!running && (ofDledger || before5 || keepsEmptyFiles())) {
+          } else if (!running && (ofDledger || before5)) {
             obstacle(DamageKind.EMPTY_FILE, file, "");
-          } else if (!running && source.version().isEmpty()) {
-            found.notes.add(source.nameOf(file) + " is empty. Before 5.1.3, delete it yourself.");
+          } else if (!running) {
+            emptyFiles.add(file);
           }
         });
   }
 
-  private boolean keepsEmptyFiles() {
-    return source.version().matches("5\\.(0\\..*|1\\.[012])");
+  /** Reports the empty files, once the release has refused the store. */
+  void blameEmptyFiles() {
+    emptyFiles.forEach(file -> obstacle(DamageKind.EMPTY_FILE, file, ""));
   }
 
   /** Returns the size that the names prove, or else that most files have; 0 without files. */

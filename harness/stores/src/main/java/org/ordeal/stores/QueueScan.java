@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.stores.StoreReport.StoredAt;
+import org.ordeal.stores.TrialOutcome.Started;
 
 /**
  * Merges one consume queue with the records of the log; both are in the order of their positions.
@@ -50,15 +51,11 @@ final class QueueScan {
   /** The first blank entry of the last three files, where {@code ConsumeQueue.recover} stops. */
   final long end;
 
-  /** The entries beyond the end of the log, which a start drops; set by {@link #finish}. */
+  /** The entries beyond the end of the log; set by {@link #finish}. */
   long droppedEntries;
 
-  /**
-   * True if the next start appends the message of offset 0 once more, in place of that of {@link
-   * #end}. {@code ConsumeQueue.putMessagePositionInfo} knows a repeat by the last entry that the
-   * recovery has read, or else by an offset above 0.
-   */
-  private boolean repeatsFirst;
+  /** False if a broker rightly serves only some of the messages. */
+  private final boolean complete;
 
   private long cursor;
   private long lastOffset = -1;
@@ -69,6 +66,7 @@ final class QueueScan {
     this.name = name;
     this.entries = entries;
     checked = store.metadata.hasQueueFiles(topic, true);
+    complete = !store.metadata.isCompacted(topic);
     cursor = entries.start() / ENTRY_BYTES;
     long offset = entries.startOfLast(3) / ENTRY_BYTES;
     long reached = 0;
@@ -109,7 +107,6 @@ final class QueueScan {
       return;
     }
     long offset = message.offset();
-    repeatsFirst |= offset == 0 && end > 0 && dispatched == 0 && store.recoveryDispatches(position);
     QueueSlot found = offset < end ? at(offset) : new QueueSlot(0, 0, 0);
     // Delays keep a time in place of the hash, and extended queues an address.
     boolean hashed = !topic.equals(StoreMetadata.DELAYS) && found.tag > Long.MIN_VALUE / 2;
@@ -125,6 +122,8 @@ final class QueueScan {
             isPartOf(found.tag, tag) ? DamageKind.TORN_ENTRY : DamageKind.WRONG_ENTRY,
             message,
             position);
+      } else if (isWithheld(offset)) {
+        reportUnserved(message, position);
       }
     } else {
       mismatch(message, position, found);
@@ -159,12 +158,31 @@ final class QueueScan {
       store.found.wrongEnd.accumulate(found.position + found.size);
     } else if (served.filter(other -> other.offset() == offset).isPresent()) {
       store.found.add(DamageKind.REUSED_OFFSET, message, position);
-    } else if (offset < end
-        || (offset == end && repeatsFirst)
-        || position < dispatched
-        || !store.willDispatch(name, position)) {
-      store.found.add(DamageKind.HIDDEN_MESSAGE, message, position);
+    } else if (!(store.trial instanceof Started)) {
+      if (offset < end || position < dispatched || !store.mayBeUndispatched(position)) {
+        store.found.add(DamageKind.HIDDEN_MESSAGE, message, position);
+      } else if (!store.running) {
+        store.found.undispatched.add(name);
+      }
+    } else if (isWithheld(offset)) {
+      reportUnserved(message, position);
+    } else if (offset <= lastOffset) {
+      store.found.add(DamageKind.REUSED_OFFSET, message, position);
+    } else {
+      store.found.undispatched.add(name);
     }
+  }
+
+  /** Returns whether a broker has started, and has not served the message of an offset. */
+  private boolean isWithheld(long offset) {
+    return complete && store.trial instanceof Started started && !started.serves(name, offset);
+  }
+
+  private void reportUnserved(ParsedRecord message, long position) {
+    store.found.add(
+        store.holes.isEmpty() ? DamageKind.HIDDEN_MESSAGE : DamageKind.BROKEN_LOG,
+        message,
+        position);
   }
 
   /** Reports the entries before an offset and a position, for which the log had no record. */
@@ -183,14 +201,19 @@ final class QueueScan {
     }
   }
 
-  /** Ends the merge. The next start drops the entries from a position of the log on. */
-  void finish(long dropped) {
-    passOver(end, dropped);
+  /** Ends the merge. The entries from a position of the log on have no records. */
+  void finish(long logEnd) {
+    passOver(end, logEnd);
     nextOffset = Math.max(cursor, lastOffset + 1);
+    if (store.trial instanceof Started started) {
+      long served = started.ends().getOrDefault(name, 0L);
+      passOver(Math.min(end, served), Long.MAX_VALUE); // entries that the start should have dropped
+      nextOffset = lastOffset < 0 && cursor > served ? served : Math.max(nextOffset, cursor);
+    }
     firstOffset = Math.min(firstOffset, nextOffset);
     if (cursor < end && !store.running) {
       droppedEntries = end - cursor;
-      store.found.notes.add("The next start drops queue entries beyond the end of the log.");
+      store.found.notes.add("Queues have entries beyond the end of the log.");
     }
     if (recreated) {
       store.found.notes.add(

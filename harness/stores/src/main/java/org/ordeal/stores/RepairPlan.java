@@ -19,7 +19,9 @@ public record RepairPlan(
 
   /** How far a plan is proven. */
   public enum PlanStatus {
-    /** The real release has loaded a repaired copy, and served what the effects say. */
+    /**
+     * The real release has started on an overlay with the repair, and served what the effects say.
+     */
     TRIED,
     /** Only the check has judged the repaired files. */
     UNTRIED,

@@ -44,17 +44,23 @@ final class RepairPlanner {
 
   private final Path directory;
 
+  /** The check of the originals. Only it knows what a real start makes of them. */
+  private final StoreCheck before;
+
   private interface RepairStage {
     void apply(StoreScan store, StoreOverlay overlay) throws IOException;
   }
 
   RepairPlanner(StoreCheck before, Path directory, Consumer<String> progress) throws IOException {
     this.directory = directory;
+    this.before = before;
     for (StoreScan store : before.stores) {
-      overlays.add(new StoreOverlay(store.source, directory.resolve("view" + overlays.size())));
+      overlays.add(
+          new StoreOverlay(store.source, directory.resolve("view" + overlays.size()))
+              .fillForRepair());
     }
     List<StoreSource> views = overlays.stream().map(overlay -> overlay.view).toList();
-    state = StoreCheck.of(views, before.masterFirst, progress);
+    state = StoreCheck.of(views, StoreTrial.none(), progress);
     List<RepairStage> stages =
         List.of(this::fixFiles, this::copyLog, this::fixConfigs, this::fixQueues, this::fixOffsets);
     for (RepairStage stage : stages) {
@@ -63,12 +69,19 @@ final class RepairPlanner {
         stage.apply(state.stores.get(i), overlays.get(i));
       }
       if (steps.size() > planned) {
-        state = StoreCheck.of(views, before.masterFirst, progress);
+        state = StoreCheck.of(views, StoreTrial.none(), progress);
       }
     }
   }
 
+  private StoreScan original(StoreOverlay overlay) {
+    return before.stores.get(overlays.indexOf(overlay));
+  }
+
   private void fixFiles(StoreScan store, StoreOverlay overlay) throws IOException {
+    if (original(overlay).trial instanceof TrialOutcome.Refused) {
+      store.inventory.blameEmptyFiles();
+    }
     for (Path obstacle : store.inventory.obstacles) {
       overlay.remove(obstacle);
     }
@@ -181,7 +194,7 @@ final class RepairPlanner {
         copyQueue(witness, queue.name, overlay);
       } else if (witness != null
           // No queue can serve both messages of a reused offset.
-          || (isDamaged(store, queue.name)
+          || ((isDamaged(store, queue.name) || staysShort(store, overlay, queue.name))
               && !store.found.has(DamageKind.REUSED_OFFSET, queue.name))) {
         damaged.add(queue);
       }
@@ -192,6 +205,13 @@ final class RepairPlanner {
           "Correct the entries of %s from the log. All other queues stay as they are.",
           QueueRewrite.of(store, damaged, overlay, directory.resolve("queues")));
     }
+  }
+
+  /** Returns whether a queue lacks its newest entries, and no start was seen to add them. */
+  private boolean staysShort(StoreScan store, StoreOverlay overlay, String queue) {
+    StoreScan tried = original(overlay);
+    return store.found.undispatched.contains(queue)
+        && (tried.trial instanceof TrialOutcome.Refused || isDamaged(tried, queue));
   }
 
   private static boolean isDamaged(StoreScan store, String queue) {

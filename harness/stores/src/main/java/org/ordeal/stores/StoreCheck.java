@@ -26,8 +26,8 @@ import org.ordeal.stores.StoreReport.StoredAt;
 
 /**
  * Checks the stores of one broker group of Apache RocketMQ 4.x or 5.x, each by itself and against
- * the others. It writes nothing and reads no clock. Its memory grows with the number of queues, not
- * with that of messages. The static methods are thread-safe.
+ * the others. It writes to no store. Its memory grows with the number of queues and of pending
+ * timers, not with that of messages. The static methods are thread-safe.
  */
 public final class StoreCheck {
   /** A slave copies the topics of its master at least once in this time. */
@@ -39,8 +39,15 @@ public final class StoreCheck {
       Pattern.compile("(?i).*(rmq_sys_|SCHEDULE_TOPIC_|%RETRY%).*");
 
   final List<StoreScan> stores = new ArrayList<>();
-  final boolean masterFirst;
+  private final boolean masterFirst;
   private final List<StoreReport> reports = new ArrayList<>();
+
+  /**
+   * The source of the evidence on a store whose files are listed, and whose log is not read yet.
+   */
+  interface Witness {
+    TrialOutcome on(StoreScan store) throws IOException;
+  }
 
   private StoreCheck(boolean masterFirst) {
     this.masterFirst = masterFirst;
@@ -49,20 +56,6 @@ public final class StoreCheck {
   /** Returns a report for each store, in their order. */
   public List<StoreReport> reports() {
     return List.copyOf(reports);
-  }
-
-  /** Returns a report for each of some stores, of which only the roots are known. */
-  public static List<StoreReport> of(
-      List<Path> roots,
-      boolean masterFirst,
-      java.util.function.Function<Path, String> names,
-      Consumer<String> progress)
-      throws IOException {
-    return of(
-            roots.stream().map(root -> StoreSource.whole(names.apply(root), root)).toList(),
-            masterFirst,
-            progress)
-        .reports();
   }
 
   static boolean isOfSystem(String name) {
@@ -75,15 +68,25 @@ public final class StoreCheck {
   }
 
   /**
-   * Checks the stores of one group.
+   * Checks the stores of one group, and tries each of them.
    *
-   * @param masterFirst whether the first store is that of the master, if the group has a fixed one
+   * @param replicas the master first, if the group has a fixed one
    * @param progress takes a line for each GiB of a log
    * @throws UsageException if a directory is no whole store of Apache RocketMQ
    * @throws IOException if a file cannot be read; no content of a file causes it
    */
   public static StoreCheck of(
-      List<StoreSource> replicas, boolean masterFirst, Consumer<String> progress)
+      List<StoreSource> replicas, StoreTrial trial, Consumer<String> progress) throws IOException {
+    return of(replicas, true, trial::run, progress);
+  }
+
+  /** Scans the stores of a run, in any order. Their brokers have just served, so none is tried. */
+  static StoreCheck afterRun(List<StoreSource> replicas) throws IOException {
+    return of(replicas, false, _ -> new TrialOutcome.JustServed(), _ -> {});
+  }
+
+  static StoreCheck of(
+      List<StoreSource> replicas, boolean masterFirst, Witness witness, Consumer<String> progress)
       throws IOException {
     StoreCheck check = new StoreCheck(masterFirst);
     List<StoreScan> scans = new ArrayList<>();
@@ -99,6 +102,7 @@ public final class StoreCheck {
       }
       for (StoreSource source : replicas) {
         scans.add(new StoreScan(source));
+        scans.getLast().compareWith(witness.on(scans.getLast()));
         check.read(scans.getLast(), progress);
       }
       for (StoreScan store : scans) {
@@ -260,9 +264,12 @@ public final class StoreCheck {
   private void checkCutEnd(StoreScan store) {
     List<QueueScan> cut =
         store.queues.values().stream().filter(queue -> queue.droppedEntries > 0).toList();
-    if (cut.isEmpty()
-        || !store.metadata.crashed
-        || stores.stream().anyMatch(other -> other.end >= store.dispatched)) {
+    if (store.orphans >= 0 && stores.stream().noneMatch(other -> other.end > store.orphans)) {
+      store.found.doubts.add(
+          "The log has a hole at position %d, and newer messages from position %d on, which a start drops. No queue or checkpoint knows them. With ASYNC_FLUSH or DLedger, they may have been acknowledged; another replica may have them."
+              .formatted(store.end, store.orphans));
+    }
+    if (cut.isEmpty() || stores.stream().anyMatch(other -> other.end >= store.dispatched)) {
       return;
     }
     String places =
@@ -273,7 +280,7 @@ public final class StoreCheck {
                     "%s from offset %d".formatted(queue.name, queue.end - queue.droppedEntries))
             .collect(joining(", "));
     store.found.doubts.add(
-        "The crash has cut the log at position %d, so the next start drops %s: %s%s. The checkpoint does not cover them. With ASYNC_FLUSH or DLedger, they may have been acknowledged; another replica may have them."
+        "The log ends at position %d, and the queues name %s behind it: %s%s. The checkpoint does not cover them. With ASYNC_FLUSH or DLedger, they may have been acknowledged; another replica may have them."
             .formatted(
                 store.end,
                 Plurals.counted(
@@ -348,10 +355,11 @@ public final class StoreCheck {
     return new StoreReport(
         store.source.name(),
         store.messages,
+        TrialSummary.of(store),
         List.copyOf(damages),
         List.copyOf(store.backlogs),
         List.copyOf(store.found.doubts),
-        store.found.allNotes(),
+        store.found.allNotes(store.trial instanceof TrialOutcome.Started),
         List.copyOf(store.found.unread));
   }
 

@@ -23,12 +23,13 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.stores.ConfigFile.ConfigState;
+import org.ordeal.stores.trial.DeliveryStamp;
 
 /**
  * The small files of a store, as a starting broker reads them: checkpoints, settings and epochs.
  */
 final class StoreMetadata {
-  static final String DELAYS = "SCHEDULE_TOPIC_XXXX";
+  static final String DELAYS = DeliveryStamp.DELAYS;
 
   static final String TOPICS = "topics.json";
   static final String GROUPS = "subscriptionGroup.json";
@@ -74,11 +75,8 @@ final class StoreMetadata {
   /** The time of the last message that the log has synced; on a slave, that it has dispatched. */
   final long syncedMillis;
 
-  /** The time from which a recovery dispatches, if there is no {@link #queuedPosition}. */
+  /** The time up to which both the log and the queues are synced, less a broker's own margin. */
   final long queuedMillis;
-
-  /** The position up to which the queues are synced; 0 before 5.5.0. */
-  final long queuedPosition;
 
   private final long confirmed;
   long committedIndex = -1;
@@ -104,14 +102,13 @@ final class StoreMetadata {
     this.found = found;
     crashed = Files.exists(root.resolve("abort"));
     ByteBuffer checkpoint =
-        NumberedFiles.fill(ByteBuffer.allocate(48), root.resolve("checkpoint"), 0);
+        NumberedFiles.fill(ByteBuffer.allocate(40), root.resolve("checkpoint"), 0);
     syncedMillis = checkpoint.getLong(0);
     queuedMillis = Math.min(syncedMillis, checkpoint.getLong(8)) - 3_000; // as getMinTimestamp
     confirmed = checkpoint.getLong(32);
-    queuedPosition = checkpoint.getLong(40);
     Path ledger = source.ledger();
     if (ledger != null) {
-      found.unread.add(root.relativize(ledger) + "/index (a start rebuilds a lost one)");
+      found.unread.add(root.relativize(ledger) + "/index (except its sizes)");
       String both =
           ConfigFile.text(ledger.resolve("checkpoint"))
               + ConfigFile.text(ledger.resolve("checkpoint.bak"));
@@ -216,6 +213,11 @@ final class StoreMetadata {
     return hasFolder
         ? topics.isEmpty() || knows(topic)
         : knows(topic) && !queuesInRocksDb && !batchTopics.contains(topic);
+  }
+
+  /** Returns whether a broker serves only the newest message of each key of a topic. */
+  boolean isCompacted(String topic) {
+    return "COMPACTION".equals(map(map(topics.get(topic)).get("attributes")).get("cleanup.policy"));
   }
 
   boolean isClosed(StoredProgress one) {

@@ -18,13 +18,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ordeal.model.store.FileTree;
+import org.ordeal.stores.trial.OverlayChannel;
 
 /**
- * A store as it would be after a repair: real folders with a symbolic link to each unchanged file.
- * It costs no space, so the check can judge a repair of any size. A changed file replaces its link,
- * and nothing is ever written through a link. For one thread.
+ * A changeable view of a store that costs almost no space, whatever the size of the store. It is
+ * filled in one of two ways: {@link #fillForRepair} for the check, {@link #fillForBroker} for a
+ * broker. For one thread.
  */
 final class StoreOverlay {
+  /** The files that a broker maps: those of the logs, queues and indexes, and the wheel. */
+  private static final String MAPPED = "\\d{17,20}|timerwheel(\\.\\d+)?";
+
+  /** A larger file outside of config and RocksDB is none that a start reads, such as a backup. */
+  private static final long MAX_COPIED_BYTES = 16 << 20;
+
   final StoreSource original;
   final StoreSource view;
 
@@ -53,11 +60,40 @@ final class StoreOverlay {
         new StoreSource(
             original.name(), root, log, epochs, original.properties(), original.version());
     Files.createDirectories(directory);
+  }
+
+  /**
+   * Links each file to its original. A changed file replaces its link, and nothing is ever written
+   * through a link.
+   */
+  StoreOverlay fillForRepair() throws IOException {
+    fill((from, to) -> Files.createSymbolicLink(to, from.toAbsolutePath()));
+    return this;
+  }
+
+  /** Copies the small files, and makes placeholders of the others; see {@link OverlayChannel}. */
+  void fillForBroker() throws IOException {
+    Path config = view.root().resolve("config");
+    fill(
+        (from, to) -> {
+          long size = Files.size(from);
+          String name = NumberedFiles.name(from);
+          boolean ofRocksDb = Files.exists(from.resolveSibling("CURRENT"));
+          boolean unread = size > MAX_COPIED_BYTES && !ofRocksDb && !to.startsWith(config);
+          if (ofRocksDb && name.endsWith(".sst")) {
+            // RocksDB never changes a table, and deletes only the link.
+            Files.createSymbolicLink(to, from.toAbsolutePath());
+          } else if (unread || (name.matches(MAPPED) && size >= OverlayChannel.MIN_BYTES)) {
+            OverlayChannel.writePlaceholder(from, to);
+          } else {
+            copy(from, to, size);
+          }
+        });
+  }
+
+  private void fill(FileMirror files) throws IOException {
     for (var top : tops.entrySet()) {
-      mirror(
-          top.getValue(),
-          top.getKey(),
-          (from, to) -> Files.createSymbolicLink(to, from.toAbsolutePath()));
+      mirror(top.getValue(), top.getKey(), files);
     }
   }
 
@@ -122,23 +158,17 @@ final class StoreOverlay {
     Files.move(resized, replace(file));
   }
 
-  /** Returns the size of all files, with their unused ends. */
-  long bytes() throws IOException {
-    return FileTree.files(directory, FileVisitOption.FOLLOW_LINKS).stream()
-        .mapToLong(file -> file.toFile().length())
-        .sum();
-  }
-
-  /** Returns a real copy of the view, which has no link. */
-  StoreSource copyTo(Path target) throws IOException {
-    mirror(directory, target, (from, to) -> copy(from, to, Files.size(from)));
-    return new StoreSource(
-        view.name(),
-        target.resolve(relative(view.root())),
-        view.log().stream().map(folder -> target.resolve(relative(folder))).toList(),
-        target.resolve(relative(view.epochFile())),
-        view.properties(),
-        view.version());
+  /** Returns the highest folder above a written file that is new or replaced, or else the file. */
+  Path newPartWith(Path file) {
+    Path part = file;
+    for (Path above = file.resolveSibling("");
+        !above.equals(directory);
+        above = above.resolveSibling("")) {
+      if (removed.contains(above) || !Files.exists(originalOf(above))) {
+        part = above;
+      }
+    }
+    return part;
   }
 
   /** Copies the first bytes of a file into a new sparse file. */

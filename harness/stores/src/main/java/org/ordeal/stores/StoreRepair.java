@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toCollection;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,26 +12,25 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.text.Plurals;
-import org.ordeal.model.failure.EnvironmentException;
-import org.ordeal.model.store.FileTree;
-import org.ordeal.stores.ApacheLoader.LoadedStore;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.stores.RepairPlan.PlanStatus;
 import org.ordeal.stores.StoreReport.StoreDamage;
+import org.ordeal.stores.TrialOutcome.Started;
+import org.ordeal.stores.TrialOutcome.Untried;
 
 /**
- * Plans the repair of a damaged group, and tries it on a copy. The stores are never written. It
+ * Plans the repair of a damaged group, and tries it on an overlay. The stores are never written. It
  * keeps temporary files until it is closed. For one thread.
  */
 public final class StoreRepair implements AutoCloseable {
-  /** The size of the largest group that is copied for a trial, with the unused ends of files. */
-  private static final long MAX_COPY_BYTES = 16L << 30;
+  /** Makes a start of 5.x add to the queues what the log has behind their last entry. */
+  private static final String RECHECK = "recheckReputOffsetFromCq";
 
   /** Damage with which a broker must not start, or does not. */
   private static final Set<DamageKind> UNSAFE =
@@ -49,6 +47,7 @@ public final class StoreRepair implements AutoCloseable {
   /** Damage with which a broker does not start, or cannot save its state. */
   private static final Set<DamageKind> FATAL =
       Set.of(
+          DamageKind.FAILED_START,
           DamageKind.WRONG_FILE_SIZE,
           DamageKind.WRONG_FILE_TYPE,
           DamageKind.STRAY_FILE,
@@ -56,47 +55,54 @@ public final class StoreRepair implements AutoCloseable {
 
   private final StoreCheck before;
   private final Consumer<String> progress;
-  private final Path directory;
-  private final Thread cleaner;
+  private final StoreTrial trial;
+  private final ScratchDirectory scratch;
   private List<StoreOverlay> repaired = List.of();
 
-  /** Takes the check of a group, and a receiver of lines for whoever waits. */
-  public StoreRepair(StoreCheck before, Consumer<String> progress) throws IOException {
+  /** The stores as a plan leaves them. */
+  private record Candidate(List<String> steps, List<StoreSource> stores, boolean changesFiles) {}
+
+  /** Takes the check of a group, its trial, and a receiver of lines for whoever waits. */
+  public StoreRepair(StoreCheck before, StoreTrial trial, Consumer<String> progress)
+      throws IOException {
     this.before = before;
+    this.trial = trial;
     this.progress = progress;
-    Path temporary = Files.createTempDirectory("ordeal-repair");
-    directory = temporary;
-    cleaner = new Thread(() -> FileTree.discard(temporary));
-    Runtime.getRuntime().addShutdownHook(cleaner);
+    scratch = new ScratchDirectory("ordeal-repair");
   }
 
-  /**
-   * Returns the plan. Call it once.
-   *
-   * @param release gives the jars of the stores' release, or throws an {@link
-   *     EnvironmentException}; null if the release is not known
-   */
-  public RepairPlan plan(@Nullable Supplier<List<Path>> release)
-      throws IOException, InterruptedException {
+  /** Returns the plan. Call it once. */
+  public RepairPlan plan() throws IOException {
     for (StoreScan store : before.stores) {
       if (store.running) {
         return RepairPlan.none(
             "the broker of %s is running. Stop it, or check a copy."
                 .formatted(store.source.name()));
-      } else if (store.found.unread.stream().anyMatch(DamageTally::isEssential)) {
+      } else if (store.isPartial()) {
         return RepairPlan.none("only a part of %s was read.".formatted(store.source.name()));
       }
     }
     try {
-      RepairPlanner planner = new RepairPlanner(before, directory, progress);
+      RepairPlanner planner = new RepairPlanner(before, scratch.path, progress);
       Optional<String> objection = objection(planner);
-      RepairPlan plan =
-          objection.isPresent() ? RepairPlan.none(objection.get()) : tryOut(planner, release);
-      repaired = plan.status() == PlanStatus.NONE ? List.of() : planner.overlays;
-      return plan;
+      RepairPlan plan = objection.map(RepairPlan::none).orElse(null);
+      for (Candidate candidate : candidates(planner, objection.isEmpty())) {
+        RepairPlan tried = tryOut(candidate, planner);
+        if (tried.status() != PlanStatus.NONE) {
+          repaired = candidate.changesFiles ? planner.overlays : List.of();
+          return tried;
+        }
+        plan = plan == null ? tried : plan;
+      }
+      return Objects.requireNonNull(plan);
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }
+  }
+
+  /** Returns whether the plan changes files, and not only a setting. */
+  public boolean hasFiles() {
+    return !repaired.isEmpty();
   }
 
   /**
@@ -132,118 +138,119 @@ public final class StoreRepair implements AutoCloseable {
     return Optional.empty();
   }
 
-  private RepairPlan tryOut(RepairPlanner planner, @Nullable Supplier<List<Path>> release)
-      throws IOException, InterruptedException {
-    if (release == null) {
-      return plan(
-          planner,
-          PlanStatus.UNTRIED,
-          "the effects are computed. Add --system VERSION to try it on a copy.");
+  /** Returns the plans to try, in their order: new files, a setting, and both. */
+  private List<Candidate> candidates(RepairPlanner planner, boolean filesHelp) {
+    List<StoreSource> views = planner.overlays.stream().map(overlay -> overlay.view).toList();
+    Candidate files = new Candidate(List.copyOf(planner.steps), views, true);
+    List<Candidate> candidates = new ArrayList<>(filesHelp ? List.of(files) : List.of());
+    StoreScan first = before.stores.getFirst();
+    if (first.metadata.before5
+        || Boolean.parseBoolean(first.source.properties().get(RECHECK))
+        || before.stores.stream().anyMatch(store -> store.trial instanceof Untried)) {
+      return candidates;
     }
-    long bytes = 0;
-    for (StoreOverlay overlay : planner.overlays) {
-      bytes += overlay.bytes();
+    Set<DamageKind> found = EnumSet.noneOf(DamageKind.class);
+    before.reports().forEach(report -> found.addAll(kinds(report)));
+    boolean dledger = first.topology() == Topology.DLEDGER;
+    if (found.equals(Set.of(DamageKind.HIDDEN_MESSAGE))) {
+      List<StoreSource> originals = before.stores.stream().map(store -> store.source).toList();
+      // With DLedger the start itself cuts the queues, and would do so again after the next crash.
+      candidates.add(
+          dledger ? 0 : candidates.size(), rechecking(new Candidate(List.of(), originals, false)));
     }
-    if (bytes > Math.min(MAX_COPY_BYTES, Files.getFileStore(directory).getUsableSpace() / 2)) {
-      return plan(
-          planner,
-          PlanStatus.UNTRIED,
-          "the stores are too large to copy (%d MiB), so the effects are computed."
-              .formatted(bytes >> 20));
+    if (filesHelp && dledger) {
+      candidates.add(rechecking(files));
     }
-    List<StoreSource> after = new ArrayList<>();
-    List<LoadedStore> loaded;
+    return candidates;
+  }
+
+  private static Candidate rechecking(Candidate candidate) {
+    List<String> steps = new ArrayList<>(candidate.steps);
+    steps.add("Set %s=true in each broker's property file.".formatted(RECHECK));
+    return new Candidate(
+        steps,
+        candidate.stores.stream().map(store -> store.with(RECHECK, "true")).toList(),
+        candidate.changesFiles);
+  }
+
+  private RepairPlan tryOut(Candidate candidate, RepairPlanner planner) throws IOException {
+    progress.accept("Trying a repair.");
+    StoreCheck after =
+        StoreCheck.of(
+            candidate.stores,
+            true,
+            store -> {
+              int i = candidate.stores.indexOf(store.source);
+              StoreOverlay overlay = planner.overlays.get(i);
+              boolean same = !overlay.isChanged() && store.source.equals(overlay.view);
+              return same ? before.stores.get(i).trial : trial.run(store);
+            },
+            progress);
     String version = "RocketMQ " + before.stores.getFirst().source.version();
-    List<StoreScan> changed = new ArrayList<>();
-    try {
-      ApacheLoader loader = new ApacheLoader(release.get(), directory.resolve("loader"));
-      progress.accept("Trying a repair on a copy, with %s.".formatted(version));
-      for (int i = 0; i < planner.overlays.size(); i++) {
-        StoreOverlay overlay = planner.overlays.get(i);
-        after.add(
-            overlay.isChanged() ? overlay.copyTo(directory.resolve("copy" + i)) : overlay.view);
-        if (overlay.isChanged()) {
-          changed.add(planner.state.stores.get(i));
-          loader.add(after.getLast(), changed.getLast().inventory.sizes);
-        }
+    Optional<String> untried = Optional.empty();
+    for (int i = 0; i < after.stores.size(); i++) {
+      StoreScan store = after.stores.get(i);
+      boolean changed =
+          planner.overlays.get(i).isChanged() || !store.source.equals(planner.overlays.get(i).view);
+      Optional<StoreDamage> surprise =
+          surprise(
+              candidate.changesFiles ? planner.state.reports().get(i).damages() : List.of(),
+              after.reports().get(i));
+      if (changed && surprise.isPresent()) {
+        return RepairPlan.none(
+            "a plan was tried with %s, and failed. %s would have %s: %s"
+                .formatted(
+                    version,
+                    store.source.name(),
+                    surprise.get().kind().label(),
+                    surprise.get().describe()));
+      } else if (changed && store.trial instanceof Untried(String reason)) {
+        untried = Optional.of(reason);
       }
-      loaded = loader.run();
-    } catch (EnvironmentException absent) {
-      return plan(planner, PlanStatus.UNTRIED, "the effects are computed. " + absent.getMessage());
     }
-    Optional<String> failure = Optional.empty();
-    for (int i = 0; i < changed.size() && failure.isEmpty(); i++) {
-      failure = shortfall(changed.get(i), loaded.get(i));
-    }
-    if (failure.isEmpty()) {
-      failure = newDamage(planner.state, StoreCheck.of(after, before.masterFirst, progress));
-    }
-    return failure.isPresent()
-        ? RepairPlan.none(
-            "a plan was tried on a copy with %s, and failed: %s.".formatted(version, failure.get()))
+    return untried.isPresent()
+        ? plan(candidate, after, PlanStatus.UNTRIED, "the effects are computed. " + untried.get())
         : plan(
-            planner,
+            candidate,
+            after,
             PlanStatus.TRIED,
-            "%s loaded a repaired copy, and served each queue as stated here.".formatted(version));
+            "%s started on a repaired overlay, and served each queue as stated here."
+                .formatted(version));
   }
 
-  /** Returns the first way in which the broker has served less than the check promised. */
-  private static Optional<String> shortfall(StoreScan promised, LoadedStore loaded) {
-    String name = promised.source.name();
-    if (!loaded.refusal().isEmpty()) {
-      return Optional.of("it does not load %s (%s)".formatted(name, loaded.refusal()));
-    }
-    for (QueueScan queue : promised.queues.values()) {
-      // A member of DLedger dispatches its newest entries only after an election.
-      long end = promised.log.header > 0 ? Math.min(queue.end, queue.nextOffset) : queue.nextOffset;
-      long messages = served(promised, queue) - (queue.nextOffset - end);
-      var served = loaded.queues().getOrDefault(queue.name, new ApacheLoader.ServedQueue(0, 0));
-      if (queue.checked && (served.messages() < messages || served.end() < end)) {
-        return Optional.of(
-            "%s serves %d messages of %s up to offset %d, not %d up to %d"
-                .formatted(name, served.messages(), queue.name, served.end(), messages, end));
-      }
-    }
-    return promised.metadata.progress.stream()
-        .filter(
-            one ->
-                one.isGroup()
-                    && loaded.offsets().getOrDefault(one.group() + "@" + one.queueName(), -1L)
-                        != one.offset())
-        .findFirst()
-        .map(
-            one ->
-                "%s has another offset for %s in %s"
-                    .formatted(name, one.consumer(), one.queueName()));
+  /**
+   * Returns damage that only the start has brought to light. No plan deals with undelivered timers
+   * and delays, so they are no objection to one.
+   */
+  private static Optional<StoreDamage> surprise(List<StoreDamage> expected, StoreReport actual) {
+    return actual.damages().stream()
+        .filter(damage -> damage.kind() != DamageKind.UNDELIVERED_MESSAGE)
+        .filter(damage -> expected.stream().noneMatch(known -> covers(known, damage)))
+        .findFirst();
   }
 
-  private static Optional<String> newDamage(StoreCheck expected, StoreCheck actual) {
-    for (int i = 0; i < expected.stores.size(); i++) {
-      Set<DamageKind> added = kinds(actual.reports().get(i));
-      added.removeAll(kinds(expected.reports().get(i)));
-      if (!added.isEmpty()) {
-        return Optional.of(
-            "after the start, %s has %s".formatted(actual.reports().get(i).store(), labels(added)));
-      }
-    }
-    return Optional.empty();
+  private static boolean covers(StoreDamage known, StoreDamage damage) {
+    return known.kind() == damage.kind()
+        && known.count() >= damage.count()
+        && (damage.count() == 0 || known.subject().equals(damage.subject()));
   }
 
-  private RepairPlan plan(RepairPlanner planner, PlanStatus status, String evidence) {
+  private RepairPlan plan(
+      Candidate candidate, StoreCheck after, PlanStatus status, String evidence) {
     List<String> effects = new ArrayList<>();
     List<String> remaining = new ArrayList<>();
-    for (int i = 0; i < planner.overlays.size(); i++) {
-      StoreReport now = planner.state.reports().get(i);
-      if (planner.overlays.get(i).isChanged()) {
-        effects.addAll(
-            effects(
-                before.stores.get(i), before.reports().get(i), planner.state.stores.get(i), now));
+    for (int i = 0; i < after.stores.size(); i++) {
+      StoreReport old = before.reports().get(i);
+      StoreReport now = after.reports().get(i);
+      if (!old.damages().equals(now.damages())
+          || candidate.steps.stream().anyMatch(step -> step.startsWith(now.store() + ": "))) {
+        effects.addAll(effects(before.stores.get(i), old, after.stores.get(i), now));
       }
       if (!now.damages().isEmpty()) {
         remaining.add("%s: %s.".formatted(now.store(), labels(kinds(now))));
       }
     }
-    return new RepairPlan(status, evidence, List.copyOf(planner.steps), effects, remaining);
+    return new RepairPlan(status, evidence, candidate.steps, effects, remaining);
   }
 
   private static List<String> effects(
@@ -289,7 +296,7 @@ public final class StoreRepair implements AutoCloseable {
     if (refused || !Collections.disjoint(damage, FATAL)) {
       return "the broker could not run";
     }
-    boolean certain = Collections.disjoint(damage, UNSAFE);
+    boolean certain = store.trial instanceof Started || Collections.disjoint(damage, UNSAFE);
     return served(store) + (certain ? "" : ", or fewer after a start");
   }
 
@@ -321,11 +328,6 @@ public final class StoreRepair implements AutoCloseable {
 
   @Override
   public void close() {
-    FileTree.discard(directory);
-    try {
-      Runtime.getRuntime().removeShutdownHook(cleaner);
-    } catch (IllegalStateException endingAnyway) {
-      // The hook runs, and finds nothing left.
-    }
+    scratch.close();
   }
 }

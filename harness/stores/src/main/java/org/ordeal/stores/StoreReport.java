@@ -17,6 +17,7 @@ import org.ordeal.history.text.Plurals;
  * The result of checking one store. It has no body of a message. Immutable.
  *
  * @param messages intact records of the log
+ * @param trial whether a real broker has confirmed the scan
  * @param backlogs what each consumer has not taken yet, by queue
  * @param doubts sentences on messages that are gone, and may never have been acknowledged
  * @param notes sentences on what is no damage, such as what the next start repairs
@@ -25,6 +26,7 @@ import org.ordeal.history.text.Plurals;
 public record StoreReport(
     String store,
     long messages,
+    TrialSummary trial,
     List<StoreDamage> damages,
     List<Backlog> backlogs,
     List<String> doubts,
@@ -75,14 +77,18 @@ public record StoreReport(
   }
 
   /**
-   * Returns the verdict, which is unknown after a doubt, or if a log, queues or metadata were not
-   * read.
+   * Returns the verdict, which is unknown without a trial, after a doubt, or if a log, queues or
+   * metadata were not read.
    */
   @JsonProperty
   public Verdict verdict() {
     return Verdict.of(
         !damages.isEmpty(),
-        !doubts.isEmpty() || unread.stream().anyMatch(DamageTally::isEssential));
+        !doubts.isEmpty() || isPartial() || trial.status() == TrialSummary.TrialStatus.UNTRIED);
+  }
+
+  private boolean isPartial() {
+    return unread.stream().anyMatch(DamageTally::isEssential);
   }
 
   /** Returns the report for a console. */
@@ -92,13 +98,20 @@ public record StoreReport(
         switch (verdict()) {
           case PASS -> "pass: no damage";
           case FAIL -> "fail: damaged";
-          case UNKNOWN ->
-              doubts.isEmpty()
-                  ? "unknown: only a part was read"
-                  : "unknown: the newest messages are gone";
+          case UNKNOWN -> {
+            if (!doubts.isEmpty()) {
+              yield "unknown: messages are in doubt";
+            }
+            yield isPartial() ? "unknown: only a part was read" : "unknown: no broker has tried it";
+          }
         };
     lines.add(
         "%s: %s. Its log has %s.".formatted(store, state, Plurals.counted(messages, "message")));
+    switch (trial.status()) {
+      case SERVED -> lines.add("  tried: " + trial.evidence());
+      case UNTRIED -> lines.add("  not tried: " + trial.evidence());
+      case REFUSED, JUST_SERVED -> {} // A refusal is the first damage.
+    }
     for (DamageKind kind : damages.stream().map(StoreDamage::kind).distinct().toList()) {
       List<StoreDamage> alike = damages.stream().filter(one -> one.kind == kind).toList();
       lines.add("  %s: %s".formatted(kind.label(), kind.meaning));
@@ -129,6 +142,9 @@ public record StoreReport(
 
   private void addConsumers(List<String> lines) {
     Map<String, List<Backlog>> all = byConsumer();
+    if (!all.isEmpty() && trial.status() == TrialSummary.TrialStatus.REFUSED) {
+      lines.add("  No consumer gets anything until the broker starts. By the files:");
+    }
     all.entrySet().stream()
         .limit(MAX_CONSUMERS)
         .forEach(

@@ -25,19 +25,17 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.stores.ApacheLog.LedgerHeader;
 import org.ordeal.stores.FileInventory.SizedPart;
+import org.ordeal.stores.TrialOutcome.Started;
 
 /**
- * One pass over the log and the queues of a store. It follows the recovery of {@code CommitLog},
- * {@code DLedgerCommitLog} and {@code DLedgerMmapFileStore} with their default settings, so that
- * what a start repairs is no damage. For one thread.
+ * One pass over the log and the queues of a store. What a start makes of them is not predicted: a
+ * trial tells it, and the pass compares each record with what the broker has served. For one
+ * thread.
  */
 final class StoreScan {
   private static final int QUEUE_BUFFERS_BYTES = 16 << 20;
   private static final int MAX_HOLES = 10_000;
   private static final int MAX_ORPHANS = 1_000;
-
-  /** The default of commitLogRecoverMaxNum. */
-  private static final int MAX_RECOVERED_FILES = 10;
 
   final StoreSource source;
   final Path root;
@@ -55,6 +53,13 @@ final class StoreScan {
   final ApacheLog log;
   final StoreMetadata metadata;
   final boolean running;
+
+  /** The evidence from a broker; set before {@link #read}. */
+  TrialOutcome trial = new TrialOutcome.JustServed();
+
+  /** Null unless a broker has started. */
+  @Nullable DeliveryCheck deliveries;
+
   long start;
   long end;
   long messages;
@@ -62,6 +67,12 @@ final class StoreScan {
   long lastDueMillis = -1;
   long pendingTimers;
   long expiredTimers;
+
+  /** The next offset that the wheel takes from its queue, by its checkpoint. */
+  long takenTimers;
+
+  /** The time up to which the wheel has been read, by its checkpoint. */
+  long timersReadMillis;
 
   /** Timers in the wheel whose messages are in a broken part of the log. */
   long blockedTimers;
@@ -75,11 +86,19 @@ final class StoreScan {
   /** The end of what DLedger's checkpoint calls committed. */
   long committed;
 
+  /**
+   * The position of a newer record behind the end, of which no queue or checkpoint knows; or -1.
+   */
+  long orphans = -1;
+
   private final Topology topology;
   private final ApacheLog lookups;
   final NavigableMap<Long, Long> holes = new TreeMap<>();
   final long dispatched;
-  private final long recoveredFrom;
+
+  /** The start of the file in which the checkpoint lies. Files before it are synced and queued. */
+  private final long checkpointed;
+
   private @Nullable LedgerHeader lastEntry;
 
   /** Reads from the files that lag to those that lead, since the broker may be running. */
@@ -104,10 +123,11 @@ final class StoreScan {
     if (ledger != null) {
       inventory.checkLedgerIndex(ledger);
     }
+    inventory.check(SizedPart.TIMER_LOG, List.of(TimerScan.openLog(root)));
     topology = findTopology();
     start = log.data.start();
     end = start;
-    recoveredFrom = recoveredFrom();
+    checkpointed = checkpointedFile();
     queues.values().forEach(QueueScan::findOrigin);
   }
 
@@ -133,48 +153,40 @@ final class StoreScan {
     }
   }
 
-  /** Returns the start of the first file that the next start reads. */
-  private long recoveredFrom() {
-    if (metadata.queuedPosition > 0) {
-      long from =
-          log.data.endOfFile(metadata.crashed ? metadata.queuedPosition : dispatched)
-              - log.data.fileBytes;
-      return Math.max(from, log.header > 0 ? start : log.data.startOfLast(MAX_RECOVERED_FILES));
-    }
-    return !metadata.crashed
-        ? log.data.startOfLast(3)
-        : log.data.files.descendingKeySet().stream()
-            .filter(
-                file ->
-                    lookups
-                        .record(file + log.header)
-                        .filter(first -> first.storedMillis() <= metadata.queuedMillis)
-                        .isPresent())
-            .findFirst()
-            .orElse(start);
+  private long checkpointedFile() {
+    return log.data.files.descendingKeySet().stream()
+        .filter(
+            file ->
+                lookups
+                    .record(file + log.header)
+                    .filter(first -> first.storedMillis() <= metadata.queuedMillis)
+                    .isPresent())
+        .findFirst()
+        .orElse(start);
   }
 
-  /**
-   * Returns whether the record being read gets an entry at the end of its queue, and notes that.
-   */
-  boolean willDispatch(String queue, long position) {
+  /** Returns whether the files leave it open that a record has not reached its queue yet. */
+  boolean mayBeUndispatched(long position) {
     boolean unconfirmed = log.header > 0 ? position >= committed : !metadata.isConfirmed(position);
-    boolean recovered = position >= recoveredFrom;
-    boolean resumed =
-        metadata.before5
-            || running
-            || (recovered && metadata.queuedPosition > 0 && log.header == 0);
-    boolean will =
-        recoveryDispatches(position) || (position >= dispatched && (unconfirmed || resumed));
-    if (will && !running) {
-      found.undispatched.add(queue);
-    }
-    return will;
+    return (metadata.crashed && position >= checkpointed)
+        || (position >= dispatched && (unconfirmed || running));
   }
 
-  /** Returns whether the recovery from a crash dispatches the record at a position again. */
-  boolean recoveryDispatches(long position) {
-    return metadata.crashed && position >= recoveredFrom;
+  /** Returns whether a part that consumers need is not read, or not at hand. */
+  boolean isPartial() {
+    return found.unread.stream().anyMatch(DamageTally::isEssential)
+        || (log.data.alternates() && source.log().isEmpty());
+  }
+
+  /** Takes the outcome of the trial, with which {@link #read} compares the log. */
+  void compareWith(TrialOutcome outcome) {
+    trial = outcome;
+    if (outcome instanceof Started started) {
+      deliveries = new DeliveryCheck(this, started);
+    } else if (outcome instanceof TrialOutcome.Refused(String reason)) {
+      found.add(DamageKind.FAILED_START, "RocketMQ %s: %s".formatted(source.version(), reason));
+      inventory.blameEmptyFiles();
+    }
   }
 
   /** Reads the log, and passes each intact record on with its position. */
@@ -228,6 +240,9 @@ final class StoreScan {
       long due = StoreMetadata.number(message.property("TIMER_OUT_MS"));
       lastDueMillis = Math.max(lastDueMillis, due);
     }
+    if (deliveries != null) {
+      deliveries.accept(message, position);
+    }
     String name = DamageTally.queueOf(message);
     QueueScan queue = queues.get(name);
     if (queue != null) {
@@ -252,21 +267,24 @@ final class StoreScan {
 
   /**
    * Returns where the log goes on behind unreadable bytes; no later position if it ends here.
-   * Truncation erases nothing, and a crash leaves unsynced pages, so not every record counts.
+   * Truncation erases nothing, so records that are older than the last one do not count. Newer ones
+   * do. Only behind a broker that has just recovered are they the remains of that recovery.
    */
   private long skipHole() {
-    long next =
-        log.find(
-            end + log.header + 1,
-            Math.max(Math.max(end, recoveredFrom), dispatched) + MessageRecords.MAX_BYTES);
+    boolean recovered = trial instanceof TrialOutcome.JustServed;
+    long known = Math.max(Math.max(end, checkpointed), dispatched) + MessageRecords.MAX_BYTES;
+    long next = log.find(end + log.header + 1, recovered || running ? known : Long.MAX_VALUE);
     if (next < 0) {
       return end;
     }
+    boolean newer = isNewer(next);
+    boolean queued = !recovered && dispatched > next;
     if (hasExpired(end)) {
       start = next;
-    } else if (end < recoveredFrom || wasKept(next)) {
+    } else if (end < syncedBefore() || (newer && (queued || isCheckpointed(next)))) {
       addHole(next - log.header);
     } else {
+      orphans = newer && !recovered && !running ? next : -1;
       found.notes.add(
           "The log ends at position %d. Behind it are records that were truncated or never synced."
               .formatted(end));
@@ -276,21 +294,28 @@ final class StoreScan {
     return next - log.header;
   }
 
-  private boolean wasKept(long position) {
-    if (log.header > 0) {
-      LedgerHeader last = Objects.requireNonNullElse(lastEntry, new LedgerHeader(0, -1, 0));
-      return log.header(position - log.header)
-          .filter(
-              one ->
-                  one.term() >= last.term()
-                      && one.index() > last.index()
-                      && one.index() <= metadata.committedIndex)
-          .isPresent();
+  /** Returns the position before which the log cannot end. A broker opens one file in advance. */
+  private long syncedBefore() {
+    return metadata.crashed ? checkpointed : Math.max(checkpointed, log.data.startOfLast(3));
+  }
+
+  private boolean isNewer(long position) {
+    if (log.header == 0) {
+      return log.record(position).map(ParsedRecord::storedMillis).orElse(0L) >= newestMillis;
     }
-    long millis = log.record(position).map(ParsedRecord::storedMillis).orElse(0L);
-    return millis >= newestMillis
-        && metadata.isConfirmed(end)
-        && (!metadata.crashed || newestMillis < metadata.syncedMillis);
+    LedgerHeader last = Objects.requireNonNullElse(lastEntry, new LedgerHeader(0, -1, 0));
+    return log.header(position - log.header)
+        .map(entry -> entry.term() >= last.term() && entry.index() > last.index())
+        .orElse(false);
+  }
+
+  /** Returns whether the checkpoint covers the end of the log so far, and a record behind it. */
+  private boolean isCheckpointed(long position) {
+    return log.header > 0
+        ? log.header(position - log.header)
+            .filter(entry -> entry.index() <= metadata.committedIndex)
+            .isPresent()
+        : metadata.isConfirmed(end) && (!metadata.crashed || newestMillis < metadata.syncedMillis);
   }
 
   private void addHole(long to) {
@@ -344,32 +369,19 @@ final class StoreScan {
         log.header > 0
             ? lastEntry == null || lastEntry.index() < metadata.committedIndex
             : !metadata.crashed || newestMillis < metadata.syncedMillis;
-    boolean cut = !running && dispatched > end && synced && metadata.isConfirmed(end);
+    // A slave that a controller has just made truncate its log keeps the entries in its files.
+    boolean confirmed = metadata.isConfirmed(end) || !(trial instanceof TrialOutcome.JustServed);
+    boolean cut = !running && dispatched > end && synced && confirmed;
     if (cut) {
       addHole(dispatched);
     }
-    // From 5.5.0, DLedger's recovery looks at the checkpoint only, not at the ends of the queues.
-    boolean keepsAll =
-        log.header > 0 && metadata.crashed && metadata.queuedPosition > 0 && !cutsQueues();
     queues.values().stream()
         .filter(queue -> queue.checked)
-        .forEach(queue -> queue.finish(cut || keepsAll ? dispatched : end));
+        .forEach(queue -> queue.finish(cut ? dispatched : end));
     if (running) {
       found.notes.add(
           "The broker is running: the log from position %d on was left out.".formatted(end));
-    } else if (metadata.crashed && !metadata.before5 && cutsQueues()) {
-      found.notes.add(
-          "The broker was not shut down. From 5.2.0, start it with recheckReputOffsetFromCq=true, or the start itself hides the newest messages (short-queues).");
     }
-  }
-
-  /** The recovery leaves the headers of DLedger's last file out when it computes the log's end. */
-  private boolean cutsQueues() {
-    LedgerHeader first = log.header(log.data.endOfFile(end) - log.data.fileBytes).orElse(null);
-    return first != null
-        && lastEntry != null
-        && end - log.header * (lastEntry.index() - first.index() + 1)
-            <= (metadata.queuedPosition > 0 ? metadata.queuedPosition : dispatched);
   }
 
   /** Returns whether the running broker has deleted the file of a position during the check. */

@@ -3,6 +3,7 @@ package org.ordeal.stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,13 @@ public record StoreSource(
     all.removeIf(one -> !Files.exists(one) || absolute(one).equals(absolute(folder)));
     all.add(folder);
     return new StoreSource(name, root, all, epochFile, properties, version);
+  }
+
+  /** Returns this store with one more setting of its broker. */
+  StoreSource with(String key, String value) {
+    Map<String, String> all = new HashMap<>(properties);
+    all.put(key, value);
+    return new StoreSource(name, root, log, epochFile, all, version);
   }
 
   /** Returns the folders of the commit log, at least one. */

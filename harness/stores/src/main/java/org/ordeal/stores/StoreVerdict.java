@@ -52,7 +52,7 @@ public final class StoreVerdict {
                 .map(
                     store -> StoreSource.whole(NumberedFiles.name(store.resolveSibling("")), store))
                 .toList();
-        reports.addAll(StoreCheck.of(sources, false, _ -> {}).reports());
+        reports.addAll(StoreCheck.afterRun(sources).reports());
       }
     } catch (IOException | UsageException unread) {
       return CheckResult.unknown(NAME, "A store could not be read: " + unread.getMessage());

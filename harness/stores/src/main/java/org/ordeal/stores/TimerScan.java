@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.text.Plurals;
+import org.ordeal.stores.trial.DeliveryStamp;
 
 /**
  * Checks the timers of 5.x that are not delivered yet. Each slot of the wheel names a chain of
@@ -16,7 +17,7 @@ import org.ordeal.history.text.Plurals;
  * </pre>
  */
 final class TimerScan {
-  static final String TOPIC = "rmq_sys_wheel_timer";
+  static final String TOPIC = DeliveryStamp.TIMERS;
   private static final int ENTRY_BYTES = 52;
   private static final int SLOT_BYTES = 32;
   private static final int END_OF_FILE = 0xBBCCDDEE ^ (1880681586 + 8);
@@ -38,10 +39,15 @@ final class TimerScan {
 
   private TimerScan(StoreScan store) {
     this.store = store;
-    log = new NumberedFiles(List.of(store.root.resolve("timerlog")), 1_000 * ENTRY_BYTES);
+    log = openLog(store.root);
+    log.expect(store.inventory.sizes.getOrDefault(FileInventory.SizedPart.TIMER_LOG, 0L));
     checkpoint =
         NumberedFiles.fill(ByteBuffer.allocate(24), store.root.resolve("config/timercheck"), 0);
     deliveredMillis = checkpoint.getLong(0);
+  }
+
+  static NumberedFiles openLog(Path root) {
+    return new NumberedFiles(List.of(root.resolve("timerlog")), 1_000 * ENTRY_BYTES);
   }
 
   static void check(StoreScan store) {
@@ -49,7 +55,6 @@ final class TimerScan {
   }
 
   private void run() {
-    store.inventory.check(FileInventory.SizedPart.TIMER_LOG, List.of(log));
     long end = readLog();
     if (repeated > 0) {
       store.found.add(
@@ -57,7 +62,6 @@ final class TimerScan {
           "config/timercheck has no progress: the broker delivers up to %s again"
               .formatted(Plurals.counted(repeated, "timer")));
     }
-    // Without any entry, a start believes the checkpoint and does not read the timers again.
     if (end == log.start()
         && checkpoint.getLong(8) > end
         && store.lastDueMillis > deliveredMillis) {
@@ -69,7 +73,9 @@ final class TimerScan {
     if (!store.running) {
       checkWheel(end);
     }
-    store.metadata.add(new StoreMetadata.StoredProgress("timers", TOPIC, 0, nextOffset()));
+    store.takenTimers = nextOffset();
+    store.timersReadMillis = deliveredMillis;
+    store.metadata.add(new StoreMetadata.StoredProgress("timers", TOPIC, 0, store.takenTimers));
   }
 
   /** Returns the next offset that the wheel takes from its queue. */

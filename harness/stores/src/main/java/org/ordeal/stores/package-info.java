@@ -1,21 +1,22 @@
 /**
- * The check of the files that Apache RocketMQ stores. It only reads.
+ * The check of the files that Apache RocketMQ stores. It never writes to them.
  *
- * <p>{@code ApacheOracleIT} damages each file of a store of 4.9.7 and of 5.5.1 in several ways, and
- * lets that release load the result. The check must not pass what the release refuses or hides, and
- * must not fail what it serves whole. {@code RepairTrialIT} applies the repairs of nine incidents,
- * starts a real broker, and consumes as each group.
+ * <p>The check does not predict a recovery. {@code StoreTrial} starts the named release on an
+ * overlay of the store, lets it deliver all timers and delays, and pulls every queue. {@code
+ * StoreScan} then reads the log once, and compares each record with its queue entry and with what
+ * the broker has served. Without a trial, the scan reports only files that contradict each other,
+ * and the verdict is unknown at best.
  *
- * <p>The file {@code abort} marks a crash, so the next start rebuilds the newest queue entries from
- * the log. The check therefore accepts missing entries that are newer than the last entry of every
- * queue, if the recovery reaches their part of the log. Other missing entries, and torn or wrong
- * entries, are still damage.
+ * <p>{@code ApacheOracleIT} damages stores of six releases in all modes of replication. If the scan
+ * leaves the verdict to the trial, an unchanged broker starts on the store, and a consumer must get
+ * all its messages exactly if the check passes. {@code RepairTrialIT} applies the repairs of nine
+ * incidents, starts a real broker, and consumes as each group.
  *
  * <p>A plan of repair moves obstacles away, restores file sizes, takes single files from a replica,
  * corrects single queues from the log, and sets back offsets that are beyond their queue.
  *
- * <p>Every run on Apache RocketMQ ends with this check too, and reports damage as {@code
- * damaged-store}.
+ * <p>Every run on Apache RocketMQ ends with the scan too, and reports damage as {@code
+ * damaged-store}. It needs no trial, since its brokers have just served.
  */
 @NullMarked
 package org.ordeal.stores;

@@ -39,7 +39,7 @@ class ConsumerCheckTest {
 
   @Test
   void shouldSayWhatWaitsForEachConsumer() throws IOException {
-    assertThat(report().verdict()).isEqualTo(Verdict.PASS);
+    assertThat(report()).matches(RealStores::isClean);
     assertThat(report().lines())
         .contains(
             "  group audit: 171 messages waiting.",
@@ -108,16 +108,7 @@ class ConsumerCheckTest {
     assertThat(report().doubts()).singleElement().asString().contains("orders/0 from offset 81");
 
     List<StoreSource> group = List.of(RealStores.sound("5.5.1", other), store);
-    assertThat(RealStores.check(group).reports().getLast().verdict()).isEqualTo(Verdict.PASS);
-  }
-
-  @Test
-  void shouldMissTheMessageWhosePlaceARecoveryGivesToTheFirstOfItsQueue(@TempDir Path old)
-      throws IOException {
-    store = RealStores.sound("4.9.7", old);
-    Files.write(old.resolve("consumequeue/orders/1/00000000000000000800"), new byte[400]);
-    Files.writeString(old.resolve("abort"), "1");
-    assertThat(report().damages()).singleElement().asString().contains("HIDDEN", "offset 40 ");
+    assertThat(RealStores.check(group).reports().getLast()).matches(RealStores::isClean);
   }
 
   @Test

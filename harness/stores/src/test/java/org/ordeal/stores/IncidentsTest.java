@@ -34,8 +34,8 @@ class IncidentsTest {
   }
 
   private static RepairPlan plan(StoreCheck check) throws Exception {
-    try (StoreRepair repair = new StoreRepair(check, _ -> {})) {
-      return repair.plan(null);
+    try (StoreRepair repair = new StoreRepair(check, StoreTrial.none(), _ -> {})) {
+      return repair.plan();
     }
   }
 
@@ -127,7 +127,7 @@ class IncidentsTest {
   @Test
   void shouldPassOverTheBackupOfAQueue() throws IOException {
     StoreReport report = check("store-queue-backup", "store").reports().getFirst();
-    assertThat(report.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(report).matches(RealStores::isClean);
     assertThat(report.unread())
         .containsExactly("consumequeue/orders/0.bak, which the broker ignores");
   }
@@ -172,13 +172,14 @@ class IncidentsTest {
   void shouldAskForTheOtherDiskOfALog() throws IOException {
     StoreCheck alone = check("two-disks", "store");
     assertThat(alone.reports().getFirst().verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(alone.reports().getFirst().unread()).contains("commitlog (absent files)");
     assertThat(alone.reports().getFirst().notes().toString())
         .contains("00000000000000032768", "storePathCommitLog");
 
     StoreSource both =
         alone.stores.getFirst().source.withLogFolder(directory.resolve("disk2/commitlog"));
     StoreReport report = RealStores.check(List.of(both)).reports().getFirst();
-    assertThat(report.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(report).matches(RealStores::isClean);
     assertThat(report.messages()).isEqualTo(120);
   }
 }

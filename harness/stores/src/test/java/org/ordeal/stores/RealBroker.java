@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
@@ -29,6 +30,7 @@ final class RealBroker implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int PULL = 11;
   private static final int QUERY_OFFSET = 14;
+  private static final int COMMIT_OFFSET = 15;
   private static final int CREATE_TOPIC = 17;
   private static final int SEND = 310;
   private static final int NO_NEW_MESSAGE = 19;
@@ -48,7 +50,7 @@ final class RealBroker implements AutoCloseable {
    * @param home a folder for its file and its logs
    */
   RealBroker(StoreSource store, Map<String, String> settings, Path home) throws IOException {
-    int port = freePort();
+    int port = Integer.parseInt(settings.getOrDefault("listenPort", "" + freePort()));
     Properties all = new Properties();
     all.putAll(Map.of("maxHashSlotNum", "16", "maxIndexNum", "2000"));
     all.putAll(Map.of("brokerIP1", "127.0.0.1", "bindAddress", "127.0.0.1"));
@@ -59,29 +61,36 @@ final class RealBroker implements AutoCloseable {
         "storePathCommitLog",
         store.logFolders().stream().map(Path::toString).collect(joining(",")));
     all.putAll(settings);
-    Path file = Files.createDirectories(home.resolve("conf")).resolve("broker.conf");
-    try (OutputStream out = Files.newOutputStream(file)) {
-      all.store(out, null);
-    }
-    // 4.x does not start without this file.
-    Files.writeString(home.resolve("conf/logback_broker.xml"), "<configuration/>");
-    List<String> command = new ArrayList<>(ApacheLoader.java(home));
-    String jars =
-        RealStores.jars(store.version()).stream()
-            .map(Path::toString)
-            .collect(joining(File.pathSeparator));
-    command.addAll(List.of("-cp", jars, "org.apache.rocketmq.broker.BrokerStartup"));
-    command.addAll(List.of("-c", file.toString()));
-    ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
-    builder.environment().put("ROCKETMQ_HOME", home.toString());
-    builder.environment().remove("NAMESRV_ADDR");
     console = home.resolve("console.log");
-    process = builder.redirectErrorStream(true).redirectOutput(console.toFile()).start();
+    process = launch(store.version(), "broker.BrokerStartup", all, home);
     endpoint = WireEndpoint.plain(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
   }
 
+  /** Starts a server of a release. All its ports listen on loopback. */
+  static Process launch(String version, String main, Properties settings, Path home)
+      throws IOException {
+    Path file = Files.createDirectories(home.resolve("conf")).resolve("server.conf");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      settings.store(out, null);
+    }
+    // 4.x does not start without this file.
+    Files.writeString(home.resolve("conf/logback_broker.xml"), "<configuration/>");
+    List<String> command = new ArrayList<>(StoreTrial.java(home));
+    String jars =
+        RealStores.jars(version).stream().map(Path::toString).collect(joining(File.pathSeparator));
+    command.add("-Djava.net.preferIPv4Stack=true");
+    command.add("-Drmq.logback.configurationFile=conf/logback_broker.xml");
+    command.addAll(List.of("-cp", jars, "org.apache.rocketmq." + main, "-c", file.toString()));
+    ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
+    builder.environment().put("ROCKETMQ_HOME", home.toString());
+    builder.environment().remove("NAMESRV_ADDR");
+    builder.environment().putAll(NodeClock.binding(home, "127.0.0.1"));
+    builder.redirectErrorStream(true).redirectOutput(home.resolve("console.log").toFile());
+    return builder.start();
+  }
+
   /** Returns a free port whose second neighbour below, a broker's VIP port, is free too. */
-  private static int freePort() throws IOException {
+  static int freePort() throws IOException {
     IOException last = null;
     for (int tries = 0; tries < 20; tries++) {
       InetAddress host = InetAddress.getLoopbackAddress();
@@ -96,10 +105,27 @@ final class RealBroker implements AutoCloseable {
   }
 
   void awaitStart() throws IOException {
+    assertThat(starts()).as(ConfigFile.text(console)).isTrue();
+  }
+
+  /** Waits until the broker has started or has ended, and returns which. */
+  boolean starts() {
     await()
         .atMost(Duration.ofMinutes(3))
         .until(() -> !process.isAlive() || ConfigFile.text(console).contains("boot success"));
-    assertThat(process.isAlive()).as(ConfigFile.text(console)).isTrue();
+    return process.isAlive();
+  }
+
+  void commit(String group, String queue, long offset) throws IOException {
+    Map<String, String> fields = fields(group, queue);
+    fields.put("commitOffset", "" + offset);
+    succeed(COMMIT_OFFSET, fields, new byte[0]);
+  }
+
+  /** Shuts the broker down, as an operator does. */
+  void stop() throws InterruptedException {
+    process.destroy();
+    assertThat(process.waitFor(Duration.ofMinutes(2))).isTrue();
   }
 
   void createTopic(String topic, int queues) throws IOException {
@@ -108,13 +134,17 @@ final class RealBroker implements AutoCloseable {
 
   /** Sends a message of 1,000 bytes, and returns its offset. */
   long send(String queue, Map<String, String> properties) throws IOException {
+    return send(queue, properties, new byte[1_000]);
+  }
+
+  long send(String queue, Map<String, String> properties, byte[] body) throws IOException {
     String text =
         properties.entrySet().stream()
             .map(one -> one.getKey() + "\1" + one.getValue() + "\2")
             .collect(joining());
     var fields = WireRequests.send("sender", topicOf(queue), numberOf(queue), text);
     fields.put("g", "" + System.currentTimeMillis());
-    return number(succeed(SEND, fields, new byte[1_000]), "queueOffset");
+    return number(succeed(SEND, fields, body), "queueOffset");
   }
 
   /** Returns the offset that the broker has for a group. */
@@ -124,22 +154,30 @@ final class RealBroker implements AutoCloseable {
 
   /** Pulls as a client does, to the end of a queue, and returns the offsets of the messages. */
   List<Long> consume(String group, String queue, long from) throws IOException {
+    return pull(group, queue, from, "*").stream()
+        .map(record -> record.getLong(QUEUE_OFFSET))
+        .toList();
+  }
+
+  /** Returns the records of a queue that match a subscription. */
+  List<ByteBuffer> pull(String group, String queue, long from, String tags) throws IOException {
     Map<String, String> fields = fields(group, queue);
     fields.putAll(Map.of("maxMsgNums", "32", "sysFlag", "4", "commitOffset", "0"));
-    fields.putAll(Map.of("suspendTimeoutMillis", "0", "subscription", "*", "subVersion", "0"));
+    fields.putAll(Map.of("suspendTimeoutMillis", "0", "subscription", tags, "subVersion", "0"));
     fields.put("expressionType", "TAG");
-    List<Long> offsets = new ArrayList<>();
+    List<ByteBuffer> pulled = new ArrayList<>();
     long next = from;
     for (int pulls = 0; pulls < 1_000; pulls++) {
       fields.put("queueOffset", "" + next);
       WireCommand answer = WireConnection.call(endpoint, PULL, fields, TIMEOUT);
       if (answer.code() == NO_NEW_MESSAGE) {
-        return offsets;
+        return pulled;
       }
       assertThat(answer.code()).as(answer.remark()).isIn(0, PULL_AGAIN, OFFSET_MOVED);
       ByteBuffer records = ByteBuffer.wrap(answer.body());
-      for (int at = 0; at < records.limit(); at += records.getInt(at)) {
-        offsets.add(records.getLong(at + QUEUE_OFFSET));
+      for (int at = 0; at < records.limit(); at += pulled.getLast().limit()) {
+        assertThat(records.getInt(at)).as("size").isBetween(1, records.limit() - at);
+        pulled.add(records.slice(at, records.getInt(at)));
       }
       next = number(answer, "nextBeginOffset");
     }

@@ -3,6 +3,8 @@ package org.ordeal.stores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +25,9 @@ final class RealStores {
           "mappedFileSizeTimerLog", "4096",
           "maxHashSlotNum", "16",
           "maxIndexNum", "2000");
+
+  /** A time at which no timer of these stores is too old for the wheel. */
+  static final InstantSource WRITTEN = InstantSource.fixed(Instant.parse("2027-01-05T07:00:00Z"));
 
   private RealStores() {}
 
@@ -56,8 +61,21 @@ final class RealStores {
     return new RocketmqProvider().serverJars(version, _ -> {});
   }
 
+  /** Scans stores. No broker starts, so none of them passes. */
   static StoreCheck check(List<StoreSource> stores) throws IOException {
-    return StoreCheck.of(stores, true, _ -> {});
+    return StoreCheck.of(stores, StoreTrial.none(), _ -> {});
+  }
+
+  /** Returns the trial of a release that starts at a time. */
+  static StoreTrial trial(String version, InstantSource clock) {
+    return new StoreTrial(() -> jars(version), clock, _ -> {});
+  }
+
+  /** Returns whether only a trial stands between a store and a pass. */
+  static boolean isClean(StoreReport report) {
+    return report.damages().isEmpty()
+        && report.doubts().isEmpty()
+        && report.unread().stream().noneMatch(DamageTally::isEssential);
   }
 
   /** Returns the size and the time of the last change of each file. */

@@ -25,10 +25,11 @@ class RepairTrialIT {
   @TempDir Path directory;
   @TempDir Path work;
 
-  private RepairPlan tryOut(List<StoreSource> stores) throws IOException, InterruptedException {
+  private RepairPlan tryOut(List<StoreSource> stores) throws IOException {
     Map<Path, String> before = RealStores.fingerprint(directory);
-    try (StoreRepair repair = new StoreRepair(RealStores.check(stores), _ -> {})) {
-      RepairPlan plan = repair.plan(() -> RealStores.jars(stores.getFirst().version()));
+    StoreTrial trial = RealStores.trial(stores.getFirst().version(), RealStores.WRITTEN);
+    try (StoreRepair repair = new StoreRepair(RealStores.check(stores), trial, _ -> {})) {
+      RepairPlan plan = repair.plan();
       repair.export(work);
       assertThat(RealStores.fingerprint(directory)).isEqualTo(before);
       return plan;

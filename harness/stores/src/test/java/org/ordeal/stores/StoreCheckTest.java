@@ -37,9 +37,12 @@ class StoreCheckTest {
   }
 
   private static List<StoreReport> reports(WrittenStore... stores) throws IOException {
-    return StoreCheck.of(
-            Stream.of(stores).map(one -> StoreSource.of(one.root, "")).toList(), true, _ -> {})
+    return RealStores.check(Stream.of(stores).map(store -> StoreSource.of(store.root, "")).toList())
         .reports();
+  }
+
+  private static Verdict afterRun(WrittenStore store) {
+    return StoreVerdict.of(List.of(List.of(store.root))).verdict();
   }
 
   private static List<StoreDamage> damages(WrittenStore... stores) throws IOException {
@@ -64,17 +67,64 @@ class StoreCheckTest {
     WrittenStore cut = sent("cut", 4);
     Files.write(cut.logFile(0), Arrays.copyOf(Files.readAllBytes(cut.logFile(0)), 1024));
     for (WrittenStore master : List.of(sent("empty", 0), cut)) {
-      assertThat(verdicts(master, slave)).containsExactly(Verdict.FAIL, Verdict.PASS);
+      assertThat(verdicts(master, slave)).containsExactly(Verdict.FAIL, Verdict.UNKNOWN);
     }
   }
 
   @Test
-  void shouldNameTheQueuesThatTheStartAfterACrashCompletes() throws IOException {
+  void shouldPassNoStoreThatNoBrokerHasTried() throws IOException {
+    WrittenStore store = sent("n0", 4);
+    StoreReport report = reports(store).getFirst();
+    assertThat(report).matches(RealStores::isClean);
+    assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(report.trial().evidence()).contains("--system");
+    assertThat(afterRun(store)).isEqualTo(Verdict.PASS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"epochFileCheckpoint", "abort", "epochFileCheckpoint abort"})
+  void shouldCountMessagesBehindAHoleWhateverTheCheckpointSays(String files) throws IOException {
+    WrittenStore store = sent("n0", 60).text("checkpoint", "");
+    for (String file : files.split(" ", -1)) {
+      store.text(file, "1\n0\n1-0\n");
+    }
+    store.overwrite(store.positions.get(57), new byte[100]);
+    assertThat(counts(store)).containsExactly("broken-log 0", "broken-log 1");
+    assertThat(reports(store).getFirst().messages()).isEqualTo(59);
+  }
+
+  @Test
+  void shouldCountTheLostEndOfALogThatAControllerNeverConfirmed() throws IOException {
+    WrittenStore store = sent("n0", 60).text("epochFileCheckpoint", "1\n0\n1-0\n");
+    store.overwrite(store.positions.getLast(), new byte[100]);
+    assertThat(counts(store)).containsExactly("broken-log 0", "broken-log 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldDoubtMessagesBehindAHoleThatNoQueueKnows(boolean dledger) throws IOException {
+    WrittenStore store = sound("n0", dledger).send(4, false).text("abort", "");
+    store.overwrite(store.positions.get(61) - (dledger ? 48 : 0), new byte[100]);
+    assertThat(counts(store)).isEmpty();
+    assertThat(reports(store).getFirst().doubts()).singleElement().asString().contains("a hole");
+  }
+
+  @Test
+  void shouldKnowTheSizeOfDledgersIndex() throws IOException {
+    WrittenStore store = sound("n0", true);
+    store.write("dledger-n0/index", 100 << 20, 0, new byte[1]);
+    assertThat(counts(store)).containsExactly("wrong-file-size 0");
+    store.write("dledger-n0/index", 167_772_160, 0, new byte[1]);
+    assertThat(counts(store)).isEmpty();
+  }
+
+  @Test
+  void shouldNameTheQueuesThatACrashHasLeftShort() throws IOException {
     WrittenStore store = sent("n0", 4).text("abort", "");
-    assertThat(reports(store).getFirst().notes()).noneMatch(note -> note.contains("start adds"));
+    assertThat(reports(store).getFirst().notes()).noneMatch(note -> note.contains("queues lack"));
 
     assertThat(reports(store.send(3, false)).getFirst().notes())
-        .contains("The next start adds 3 messages of the log to T/0, T/1.");
+        .contains("The queues lack 3 messages of the log, which a start may add: T/0, T/1.");
   }
 
   @Test
@@ -156,13 +206,14 @@ class StoreCheckTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldLeaveUndispatchedMessagesAndUnsyncedPagesToTheNextStart(boolean dledger)
+  void shouldLeaveUndispatchedMessagesToTheTrialAndTruncatedPagesToTheRun(boolean dledger)
       throws IOException {
     WrittenStore store = sound("n0", dledger).send(4, true).send(6, false).text("abort", "");
     assertThat(counts(store)).isEmpty();
     store.entry(0, 30, 0, new byte[20]);
     store.overwrite(store.positions.get(62) - (dledger ? 48 : 0), new byte[100]);
-    assertThat(counts(store)).isEmpty();
+    assertThat(counts(store)).contains("broken-log 0");
+    assertThat(afterRun(store)).as("its broker has truncated the log").isEqualTo(Verdict.PASS);
   }
 
   @ParameterizedTest
@@ -219,15 +270,6 @@ class StoreCheckTest {
     store.entry(0, 9, 0, new byte[8]);
     store.overwrite(store.end - 20, new byte[20]);
     assertThat(counts(store)).containsExactly("torn-message 1", "torn-entry 2");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldKnowThatDledgerKeepsEntriesBeyondItsLog(boolean dledger) throws IOException {
-    WrittenStore store = sound("n0", dledger).send(1, true).text("abort", "");
-    store.overwrite(store.positions.getLast() - (dledger ? 48 : 0), new byte[100]);
-    Files.write(store.root.resolve("checkpoint"), ByteBuffer.allocate(48).putLong(40, 1).array());
-    assertThat(counts(store)).isEqualTo(dledger ? List.of("wrong-entry 1") : List.of());
   }
 
   @Test
@@ -293,12 +335,6 @@ class StoreCheckTest {
     assertThat(counts(store)).containsExactly("hidden-message 30", "hidden-message 30");
     assertThat(
             counts(store.text("config/topics.json", WrittenStore.TOPICS.replace("\"T\"", "\"U\""))))
-        .isEmpty();
-    assertThat(
-            counts(
-                store.text(
-                    "config/topics.json", WrittenStore.TOPICS.replace("stateVersion", "counter"))))
-        .as("4.x rebuilds them")
         .isEmpty();
     Arrays.fill(store.offsets, 0);
     assertThat(counts(store.text("config/topics.json", WrittenStore.TOPICS).send(2, true)))
@@ -401,10 +437,10 @@ class StoreCheckTest {
         .containsExactly("consumequeue_rocksdb (RocksDB)");
     assertThat(verdicts(store)).containsExactly(Verdict.UNKNOWN);
     assertThat(StoreVerdict.of(List.of(List.of(store.root))).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(verdicts(sound("a", false).text("config/topics/CURRENT", "")))
-        .containsExactly(Verdict.UNKNOWN);
-    assertThat(verdicts(sound("b", true).text("rocksdbstore/CURRENT", "").text("index/1", "")))
-        .containsExactly(Verdict.PASS);
+    assertThat(reports(sound("a", false).text("config/topics/CURRENT", "")))
+        .noneMatch(RealStores::isClean);
+    assertThat(reports(sound("b", true).text("rocksdbstore/CURRENT", "").text("index/1", "")))
+        .allMatch(RealStores::isClean);
   }
 
   @Test

@@ -10,13 +10,14 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.stores.StoreReport.StoreDamage;
 
@@ -104,22 +105,27 @@ class StoreFindingsIT {
 
   /** The store has 120 messages, 11 of them in the file that exists twice. */
   @ParameterizedTest
-  @ValueSource(strings = {"4.9.7", "5.1.4", "5.5.1"})
-  void shouldDropTheMessagesOfAFileWhoseEmptyTwinIsLoadedFirst(String version) throws Exception {
-    ApacheLoader loader = new ApacheLoader(RealStores.jars(version), directory.resolve("loader"));
-    for (int i = 0; i < 4; i++) {
-      StoreSource store = withEmptyTwinAt(i % 2, version, directory.resolve("n" + i));
-      if (i >= 2) {
-        Files.writeString(store.root().resolve("abort"), "1");
-      }
-      loader.add(store, RealStores.check(List.of(store)).stores.getFirst().inventory.sizes);
+  @CsvSource({
+    "4.9.7, 0, false, 109",
+    "4.9.7, 1, true, 120",
+    "5.1.4, 0, true, 109",
+    "5.1.4, 1, false, 120",
+    "5.5.1, 0, false, 109",
+    "5.5.1, 1, true, 120"
+  })
+  void shouldDropTheMessagesOfAFileWhoseEmptyTwinIsLoadedFirst(
+      String version, int placeOfEmpty, boolean crashed, int served) throws Exception {
+    StoreSource store = withEmptyTwinAt(placeOfEmpty, version, directory.resolve("n0"));
+    if (crashed) {
+      Files.writeString(store.root().resolve("abort"), "1");
     }
-
-    assertThat(loader.run())
-        .extracting(
-            one -> one.queues().values().stream().mapToLong(queue -> queue.messages()).sum())
-        .as("the empty twin first and last, after a shutdown and after a crash")
-        .containsExactly(109L, 120L, 109L, 120L);
+    Map<String, String> settings = new HashMap<>();
+    StoreScan scan = RealStores.check(List.of(store)).stores.getFirst();
+    scan.inventory.sizes.forEach((part, size) -> settings.put(part.key, size.toString()));
+    try (RealBroker broker = new RealBroker(store, settings, directory.resolve("home"))) {
+      broker.awaitStart();
+      assertThat(broker.consume("newcomer", "orders/0", 0)).hasSize(served);
+    }
   }
 
   /** A broker lists its folders in the order of a hash set of their paths. */

@@ -57,8 +57,8 @@ public final class StoreFuzzer {
         out.setLength(bytes.length == 0 ? out.getFilePointer() : out.length());
       }
     }
-    List<StoreReport> reports = StoreCheck.of(stores, false, _ -> {}).reports();
-    StoreCheck.of(stores.subList(0, 2), true, _ -> {});
+    List<StoreReport> reports = StoreCheck.afterRun(stores).reports();
+    RealStores.check(stores.subList(0, 2));
     reports.forEach(StoreReport::lines);
     for (var file : sound.entrySet()) {
       Files.write(file.getKey(), file.getValue());

@@ -40,8 +40,8 @@ class StoreRepairTest {
   private RepairPlan plan(WrittenStore... stores) throws Exception {
     Map<Path, String> before = RealStores.fingerprint(directory);
     RepairPlan plan;
-    try (StoreRepair repair = new StoreRepair(check(stores), _ -> {})) {
-      plan = repair.plan(null);
+    try (StoreRepair repair = new StoreRepair(check(stores), StoreTrial.none(), _ -> {})) {
+      plan = repair.plan();
       repair.export(export);
     }
     assertThat(RealStores.fingerprint(directory)).isEqualTo(before);
@@ -167,12 +167,15 @@ class StoreRepairTest {
   @Test
   void shouldLeaveAPlanUntriedWithoutTheRelease() throws Exception {
     WrittenStore store = sound("n0", false).text("commitlog/notes", "x");
-    try (StoreRepair repair = new StoreRepair(check(store), _ -> {})) {
-      RepairPlan plan =
-          repair.plan(
-              () -> {
-                throw new EnvironmentException("No jars.");
-              });
+    StoreTrial absent =
+        new StoreTrial(
+            () -> {
+              throw new EnvironmentException("No jars.");
+            },
+            RealStores.WRITTEN,
+            _ -> {});
+    try (StoreRepair repair = new StoreRepair(check(store), absent, _ -> {})) {
+      RepairPlan plan = repair.plan();
       assertThat(plan.lines().getFirst()).startsWith("Repair, untried").endsWith("No jars.");
       assertThat(plan.steps()).isEqualTo(List.of("n0: Move commitlog/notes out of the store."));
     }

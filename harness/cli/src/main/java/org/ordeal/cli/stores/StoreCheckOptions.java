@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,12 +17,13 @@ import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.stores.RepairPlan;
-import org.ordeal.stores.RepairPlan.PlanStatus;
 import org.ordeal.stores.StoreCheck;
 import org.ordeal.stores.StoreRepair;
 import org.ordeal.stores.StoreReport;
 import org.ordeal.stores.StoreSource;
+import org.ordeal.stores.StoreTrial;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,7 +34,7 @@ public final class StoreCheckOptions {
       names = "--system",
       paramLabel = "SYSTEM",
       description =
-          "The release of the stores, such as rocketmq:5.1.4. It tries a repair on a copy.")
+          "The release of the stores, such as rocketmq:5.1.4. It starts on an overlay of each store, and of a repair. Without it, no store passes.")
   private String system = "";
 
   @Option(
@@ -56,14 +58,17 @@ public final class StoreCheckOptions {
     String version = ReleaseOption.version(system);
     List<StoreSource> sources = StoreArguments.sources(inputs, version);
     requireNewFolder(sources);
-    StoreCheck check = StoreCheck.of(sources, true, err::println);
+    Supplier<List<Path>> release = () -> new RocketmqProvider().serverJars(version, err::println);
+    StoreTrial trial =
+        new StoreTrial(version.isEmpty() ? null : release, InstantSource.system(), err::println);
+    StoreCheck check = StoreCheck.of(sources, trial, err::println);
     List<Verdict> all = check.reports().stream().map(StoreReport::verdict).toList();
     if (!json) {
       check.reports().forEach(report -> report.lines().forEach(out::println));
       out.flush();
     }
     List<String> advice = new ArrayList<>();
-    RepairPlan plan = all.contains(Verdict.FAIL) ? repair(check, version, advice, err) : null;
+    RepairPlan plan = all.contains(Verdict.FAIL) ? repair(check, trial, advice, err) : null;
     if (json) {
       for (StoreReport report : check.reports()) {
         ObjectNode tree = (ObjectNode) Documents.tree(report);
@@ -71,33 +76,33 @@ public final class StoreCheckOptions {
       }
     } else if (plan != null) {
       Stream.concat(plan.lines().stream(), advice.stream()).forEach(out::println);
-    } else if (all.stream().allMatch(Verdict.PASS::equals)) {
-      out.println("The check found no damage that keeps a broker from starting.");
     }
     out.flush();
     return Verdict.of(all.contains(Verdict.FAIL), all.contains(Verdict.UNKNOWN));
   }
 
   /** Returns the plan, and adds how to apply it. A failure here leaves the verdict as it is. */
-  private RepairPlan repair(StoreCheck check, String version, List<String> advice, PrintWriter err)
+  private RepairPlan repair(
+      StoreCheck check, StoreTrial trial, List<String> advice, PrintWriter err)
       throws InterruptedIOException {
-    Supplier<List<Path>> release = () -> new RocketmqProvider().serverJars(version, err::println);
-    try (StoreRepair repair = new StoreRepair(check, err::println)) {
-      RepairPlan plan = repair.plan(version.isEmpty() ? null : release);
-      if (plan.status() != PlanStatus.NONE && repairFolder == null) {
+    try (StoreRepair repair = new StoreRepair(check, trial, err::println)) {
+      RepairPlan plan = repair.plan();
+      if (repair.hasFiles() && repairFolder == null) {
         advice.add("  --write-repair DIR writes the new files, and a script for these steps.");
-      } else if (plan.status() != PlanStatus.NONE && repairFolder != null) {
+      } else if (repair.hasFiles() && repairFolder != null) {
         Path script = repair.export(Files.createDirectories(repairFolder));
         advice.add("  Stop the brokers, and run: sh " + ShellWords.quoted(script.toString()));
       } else if (repairFolder != null) {
         advice.add("  Nothing was written to %s.".formatted(repairFolder));
       }
       return plan;
+    } catch (InterruptedIOException interrupted) {
+      throw interrupted;
     } catch (IOException failed) {
+      if (repairFolder != null) {
+        FileTree.discard(repairFolder); // It is new, and the next call needs it to be absent.
+      }
       return RepairPlan.none("its files could not be written or read: %s.".formatted(failed));
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the stores: interrupted");
     }
   }
 

@@ -4,6 +4,7 @@ import org.ordeal.history.text.Labeled;
 
 /** The kinds of damage in a store of Apache RocketMQ, in the order of a report. */
 public enum DamageKind implements Labeled {
+  FAILED_START("The named release does not start on this store, or cannot save its state."),
   BROKEN_LOG(
       "Records of the commit log are missing or fail their checksum. A start may truncate the log there."),
   TORN_MESSAGE("Messages have zeros in place of their properties."),
@@ -32,7 +33,9 @@ public enum DamageKind implements Labeled {
   LOST_PROGRESS(
       "The progress of groups, delays or timers is gone, so messages are skipped or repeated."),
   EXPIRED_MESSAGE("Messages were deleted with their log files before they were delivered."),
-  BROKEN_TIMERS("Entries of the timer log were lost.");
+  BROKEN_TIMERS("Entries of the timer log were lost."),
+  UNDELIVERED_MESSAGE(
+      "Timers or delayed messages are in the commit log, and the broker does not deliver them.");
 
   /** One sentence: what is wrong. */
   public final String meaning;
