@@ -174,7 +174,9 @@ public final class StoreRepair implements AutoCloseable {
   }
 
   private RepairPlan tryOut(Candidate candidate, RepairPlanner planner) throws IOException {
-    progress.accept("Trying a repair.");
+    if (!(before.stores.getFirst().trial instanceof Untried)) {
+      progress.accept("Trying a repair.");
+    }
     StoreCheck after =
         StoreCheck.of(
             candidate.stores,

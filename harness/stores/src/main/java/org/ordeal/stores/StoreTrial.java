@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -92,8 +93,10 @@ public final class StoreTrial {
       return new Untried("Only a part of the store can be read.");
     } else if (release == null) {
       return new Untried("Add --system VERSION, so that this release starts on an overlay.");
-    } else if (Boolean.parseBoolean(store.source.properties().get("timerRocksDBEnable"))) {
-      return new Untried("The trial cannot follow timers in RocksDB (timerRocksDBEnable).");
+    }
+    Optional<String> objection = TrialSettings.objection(store.source);
+    if (objection.isPresent()) {
+      return new Untried(objection.get());
     }
     try {
       if (patch.isEmpty()) {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.ordeal.model.configuration.Topology;
 
@@ -29,6 +30,28 @@ final class TrialSettings {
 
   private TrialSettings() {}
 
+  /** Returns why the trial would not be a start with the user's settings, if so. */
+  static Optional<String> objection(StoreSource store) {
+    Map<String, String> given = store.properties();
+    if (Boolean.parseBoolean(given.get("timerRocksDBEnable"))) {
+      return Optional.of("The trial cannot follow timers in RocksDB (timerRocksDBEnable).");
+    }
+    Path ledger = store.ledger();
+    String folder = ledger == null ? "" : NumberedFiles.name(ledger);
+    String mode = given.get("enableDLegerCommitLog");
+    if (mode != null && Boolean.parseBoolean(mode) == folder.isEmpty()) {
+      return Optional.of(
+          "The property file has enableDLegerCommitLog=%s, and the store has %s."
+              .formatted(mode, folder.isEmpty() ? "no folder of DLedger" : folder));
+    }
+    String id = given.get("dLegerSelfId");
+    if (ledger != null && id != null && !folder.equals("dledger-" + id)) {
+      return Optional.of(
+          "With dLegerSelfId=%s, the broker would not read the log in %s.".formatted(id, folder));
+    }
+    return Optional.empty();
+  }
+
   /**
    * Returns the user's settings, and else those that the files tell.
    *
@@ -45,7 +68,10 @@ final class TrialSettings {
           }
         });
     settings.putAll(FIXED);
-    boolean controller = store.topology() == Topology.CONTROLLER && !store.metadata.before5;
+    String byFiles = String.valueOf(store.topology() == Topology.CONTROLLER);
+    boolean controller =
+        Boolean.parseBoolean(given.getOrDefault("enableControllerMode", byFiles))
+            && !store.metadata.before5;
     settings.put("enableControllerMode", String.valueOf(controller));
     settings.put("enableDLegerCommitLog", String.valueOf(store.topology() == Topology.DLEDGER));
     if (controller && "SLAVE".equals(given.get("brokerRole"))) {

@@ -36,7 +36,7 @@ class ApacheOracleIT {
     Random random = new Random(31 * seed + (version + mode).hashCode());
     try (ApacheOracle oracle = new ApacheOracle(version, mode, directory)) {
       var disagreements = oracle.disagreements(Integer.getInteger("ordeal.damages", 4), random);
-      System.out.printf("%s-%s: %s%n", version, mode, oracle.outcomes());
+      System.out.printf("%s-%s: %s %s%n", version, mode, oracle.outcomes(), disagreements);
       assertThat(disagreements).as("seed %d", seed).isEmpty();
     }
   }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ThreadLocalRandom;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
@@ -89,13 +90,18 @@ final class RealBroker implements AutoCloseable {
     return builder.start();
   }
 
-  /** Returns a free port whose second neighbour below, a broker's VIP port, is free too. */
+  /**
+   * Returns a free port whose neighbours for VIP clients and for slaves are free too. It is below
+   * the ports that the kernel gives to clients.
+   */
   static int freePort() throws IOException {
     IOException last = null;
     for (int tries = 0; tries < 20; tries++) {
       InetAddress host = InetAddress.getLoopbackAddress();
-      try (ServerSocket main = new ServerSocket(0, 1, host);
-          var _ = new ServerSocket(main.getLocalPort() - 2, 1, host)) {
+      int port = 4 * ThreadLocalRandom.current().nextInt(5_000, 8_000);
+      try (ServerSocket main = new ServerSocket(port, 1, host);
+          var _ = new ServerSocket(port - 2, 1, host);
+          var _ = new ServerSocket(port + 1, 1, host)) {
         return main.getLocalPort();
       } catch (IOException taken) {
         last = taken;

@@ -110,6 +110,15 @@ class StoreCheckTest {
   }
 
   @Test
+  void shouldTryNoLogThatTheSettingsLeaveOut() throws IOException {
+    StoreSource store = StoreSource.of(sound("n0", true).root, "5.5.1");
+    assertThat(TrialSettings.objection(store.with("dLegerSelfId", "n0"))).isEmpty();
+    assertThat(TrialSettings.objection(store.with("dLegerSelfId", "n1"))).isPresent();
+    assertThat(TrialSettings.objection(store.with("enableDLegerCommitLog", "true"))).isEmpty();
+    assertThat(TrialSettings.objection(store.with("enableDLegerCommitLog", "false"))).isPresent();
+  }
+
+  @Test
   void shouldKnowTheSizeOfDledgersIndex() throws IOException {
     WrittenStore store = sound("n0", true);
     store.write("dledger-n0/index", 100 << 20, 0, new byte[1]);
