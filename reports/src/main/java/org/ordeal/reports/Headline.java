@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
@@ -33,7 +35,8 @@ import org.ordeal.reports.html.Figures;
  * The words for each anomaly are in {@code headlines.properties}.
  *
  * @param what what happened, and how often; without a full stop
- * @param who a sentence that says who is affected; empty where nobody is
+ * @param who a sentence that says who is affected, and then the remedy of a permitted loss; empty
+ *     where nobody is
  * @param failure the first of the failures that it sums up, which all have one label; null for none
  */
 public record Headline(String what, String who, @Nullable Failure failure) {
@@ -59,7 +62,8 @@ public record Headline(String what, String who, @Nullable Failure failure) {
           List.of(
               ofPass(results)
                   .and(skipsAndStaleReads(results))
-                  .and(results.testedFlush() ? "" : FLUSH_UNTESTED));
+                  .and(results.testedFlush() ? "" : FLUSH_UNTESTED)
+                  .withRemedy(results));
       case FAIL -> ofFailures(results);
       case UNKNOWN -> ofUnknown(results);
     };
@@ -237,6 +241,12 @@ public record Headline(String what, String who, @Nullable Failure failure) {
         "Only a slave has them, so consumers of the master never get them.");
   }
 
+  private Headline withRemedy(Results results) {
+    Stream<String> remedy =
+        results.notes().stream().filter(note -> note.kind() == NoteKind.REMEDY).map(Note::message);
+    return new Headline(what, Stream.concat(Stream.of(who), remedy).collect(joining(" ")));
+  }
+
   private Headline asWaived() {
     return and(", as these settings allow");
   }
@@ -266,6 +276,20 @@ public record Headline(String what, String who, @Nullable Failure failure) {
   /** Says whether the failure is known or new; empty if the headline is of no failure. */
   public Optional<String> label() {
     return Optional.ofNullable(failure).map(Failure::recognition);
+  }
+
+  /** Returns a heading and the lines that servers newly logged before the worst new failure. */
+  public static List<String> warnings(Results results) {
+    return byHarm(results).stream()
+        .map(Failure::warnings)
+        .filter(warnings -> !warnings.isEmpty())
+        .limit(1)
+        .flatMap(
+            warnings ->
+                Stream.concat(
+                    Stream.of("The servers newly logged before the failure:"),
+                    warnings.stream().map(warning -> "  " + warning.describe())))
+        .toList();
   }
 
   /**

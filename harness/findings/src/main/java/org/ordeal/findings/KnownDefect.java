@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.model.configuration.Configuration;
@@ -201,5 +202,23 @@ public record KnownDefect(
   /** Returns what results say of a failure that is this defect. */
   public DefectMatch known() {
     return new DefectMatch(id, title, remedy.text, remedy.properties);
+  }
+
+  /** Returns the same for a cluster, without advice that the cluster already follows. */
+  public DefectMatch knownIn(Configuration cluster) {
+    Set<Map.Entry<String, String>> lines = new TreeMap<>(remedy.properties).entrySet();
+    if (lines.isEmpty() || !lines.stream().allMatch(line -> Advice.has(cluster, line))) {
+      return known();
+    }
+    String repaired = releases(cluster.topology()).repaired;
+    String next =
+        repaired == null
+            ? "No further remedy is known."
+            : "Upgrade to %s or later.".formatted(repaired);
+    return new DefectMatch(
+        id,
+        title,
+        next + " The cluster already has the settings that are known to help.",
+        Map.of());
   }
 }

@@ -27,7 +27,6 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.DefectShare;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.history.Results.FailureClues;
 import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.KnownKeys;
@@ -150,11 +149,10 @@ public record Recognizer(
     if (counts.keySet().stream().allMatch(defect -> defect.equals(main.known()))) {
       return labelled;
     }
-    return labelled.with(
-        new FailureClues(
-            counts.entrySet().stream()
-                .map(share -> new DefectShare(share.getKey(), share.getValue()))
-                .toList()));
+    return labelled.withShares(
+        counts.entrySet().stream()
+            .map(share -> new DefectShare(share.getKey(), share.getValue()))
+            .toList());
   }
 
   /**
@@ -187,7 +185,7 @@ public record Recognizer(
     return damage.damage() != null
         && !seen.anomalies().containsKey(AnomalyKind.DAMAGED_STORE)
         && possible.stream()
-            .filter(one -> one.known().equals(seen.known()))
+            .filter(one -> one.knownIn(info.configuration()).equals(seen.known()))
             .filter(one -> signatures(one).noneMatch(RunFailure::isOfStores))
             .anyMatch(one -> one.signatures().stores().contains(damage.damage()));
   }
@@ -212,7 +210,7 @@ public record Recognizer(
         boolean repaired = defect.releases(info.topology()).repaired() != null;
         return failure
             .unrecognised(null, repaired ? suspect(failure, List.of()) : null)
-            .as(defect.known());
+            .as(defect.knownIn(info.configuration()));
       }
       resembled = resembled == null && !similar.isEmpty() ? defect.id() : resembled;
     }

@@ -818,12 +818,18 @@
         message: LARGEST_TIMER
         match: [{observed: only-in-log}]
         trace: 'Timer\w+ - getMessage error.*newLimit > capacity'
+      - anomalies: [never-delivered] # the enqueue fails at that record each time, so later timers wait too
+        repaired: 5.3.4
+        check: delay
+        message: TIMER
+        match: [{observed: only-in-log}]
+        trace: '^java\.lang\.IllegalArgumentException: newLimit > capacity'
   remedy:
-    text: Upgrade to 5.5.1.
+    text: Upgrade to 5.5.1. Until then, keep the body and the properties of a timer together well below maxMessageSize.
     trial: After an upgrade, the same cluster delivered such timers.
   analysis:
     effect: The broker acknowledges a timer, and never delivers it.
-    cause: "`TimerMessageStore` reads the whole record into a buffer of maxMessageSize plus 100 bytes. 5.5.0 skips a larger record. By the upstream report, older releases stop all timers."
+    cause: "`TimerMessageStore` reads the whole record into a buffer of maxMessageSize plus 100 bytes. 5.5.0 skips a larger record. In 5.1.0 to 5.3.3, the enqueue fails at that record each time, so no later timer fires."
     seen: Seen once, with a record of 162,898 bytes and maxMessageSize=131072.
     diagram: |
       Producer->>Broker: timer, acknowledged
@@ -831,9 +837,9 @@
     chinese:
       title: 默认定时消息存储丢弃接近大小上限的定时消息
       effect: Broker 确认了定时消息，却永远不投递。
-      cause: "`TimerMessageStore` 把整条记录读入大小为 maxMessageSize 加 100 字节的缓冲区。5.5.0 会跳过更大的记录。根据上游报告，更早的版本会停止投递所有定时消息。"
+      cause: "`TimerMessageStore` 把整条记录读入大小为 maxMessageSize 加 100 字节的缓冲区。5.5.0 会跳过更大的记录。在 5.1.0 至 5.3.3 中，入队每次都在该记录处失败，因此之后的定时消息都不会触发。"
       seen: 出现过一次，记录为 162,898 字节，maxMessageSize=131072。
-      remedy: 升级到 5.5.1。
+      remedy: 升级到 5.5.1。升级之前，请让定时消息的消息体与属性合计明显小于 maxMessageSize。
       trial: 升级之后，同一集群投递了这类定时消息。
       needs: 无需故障，只需定时消息的消息体与属性合计超过 maxMessageSize。
       guarantee: *at-least-once-zh
@@ -1201,7 +1207,7 @@
   signatures:
     stores: [hidden-message, moved-message, reused-offset]
     runs:
-      - anomalies: [unreadable, skipped-by-tag, offset-gap, inconsistent-offset, nonmonotonic-offset, truncated]
+      - anomalies: [unreadable, skipped-by-tag, offset-gap, inconsistent-offset, nonmonotonic-offset, truncated, garbled-answer]
         beside: unreadable
         trace: main - \[BUG]logic queue order maybe wrong
         fault: {effects: [drops-unsynced], hits: BROKER, afterKillSeconds: 35, lasts: true}
@@ -1854,6 +1860,9 @@
         trace: this is usually happened on the old leader
         most: 4
         fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 0, lasts: true}
+      - anomalies: [garbled-answer] # a stale entry points into the middle of another record
+        trace: this is usually happened on the old leader
+        fault: {effects: [ends-process], hits: BROKER, lasts: true, onNode: true}
       - anomalies: [divergence] # the stale entries take the place of later messages
         match: [{observed: absent}, {observed: short-queue}]
         trace: this is usually happened on the old leader

@@ -28,8 +28,9 @@ final class LabelledRuns {
   static Results inParts(RunDirectory run) {
     Judge judge = judge(run);
     Results whole = judge.judge(CheckBudget.standard());
+    Labeller labeller = Labeller.of(judge);
     return whole.withFailures(
-        Labeller.of(judge).recognizer(whole).labelledParts(whole).stream()
+        labeller.recognizer(whole, labeller.historyOf(whole)).labelledParts(whole).stream()
             .flatMap(List::stream)
             .toList());
   }

@@ -7,19 +7,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
@@ -71,7 +77,7 @@ class LabellerTest {
 
   private static JsonNode withoutLabels(Results results) {
     var tree = (ObjectNode) Documents.tree(results);
-    tree.remove(List.of("reason", "loggedDefects"));
+    tree.remove(List.of("reason", "loggedDefects", "notes"));
     for (JsonNode failure : tree.get("failures")) {
       ((ObjectNode) failure).remove(List.of("known", "resembles", "suspect", "clues"));
     }
@@ -138,6 +144,59 @@ class LabellerTest {
                     : line.replace("5.5.1", release));
 
     assertThat(ids(results)).containsOnly(labels.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, false", "3, false", "1, true"})
+  void shouldGiveNoAdviceThatTheClusterAlreadyFollows(String replicas, boolean advised) {
+    var cluster =
+        new Configuration(Topology.CONTROLLER, Flush.SYNC, Map.of("minInSyncReplicas", replicas));
+
+    DefectMatch label = KnownDefects.named("separated-master").orElseThrow().knownIn(cluster);
+
+    assertThat(label.remedy().contains("minInSyncReplicas=2")).isEqualTo(advised);
+    assertThat(label.properties().isEmpty()).isNotEqualTo(advised);
+  }
+
+  private static Results labelled(Path run) {
+    Judge judge = LabelledRuns.judge(RunDirectory.existing(run));
+    return Labeller.of(judge).label(judge.judge(CheckBudget.standard()));
+  }
+
+  /** The real run had minInSyncReplicas=2. */
+  @Test
+  void shouldNotRepeatASettingOfTheRunAndQuoteNoLogForAKnownDefect() {
+    assertThat(labelled(CORPUS.resolve("findings/separated-master")).failures())
+        .isNotEmpty()
+        .allMatch(failure -> failure.known() != null && failure.warnings().isEmpty())
+        .noneMatch(failure -> failure.recognition().contains("minInSyncReplicas"));
+  }
+
+  @Test
+  void shouldQuoteTheLogsUnderAFailureThatNoDefectExplains() {
+    Judge judge =
+        LabelledRuns.judge(RunDirectory.existing(CORPUS.resolve("findings/other-queues")));
+
+    Results results = new Labeller(judge, List.of()).label(judge.judge(CheckBudget.standard()));
+
+    assertThat(results.failures().getFirst().warnings())
+        .anyMatch(warning -> warning.line().contains("logic queue order maybe wrong"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "runs/waived-power-loss, flushDiskType=SYNC_FLUSH",
+    "runs/waived-fail-over, allAckInSyncStateSet=true",
+    "runs/log,"
+  })
+  void shouldNameTheRemedyOfAPermittedLoss(String run, @Nullable String setting) {
+    Results results = labelled(CORPUS.resolve(run));
+
+    assertThat(results.exitCode()).isZero();
+    assertThat(results.notes())
+        .filteredOn(note -> note.kind() == NoteKind.REMEDY)
+        .hasSize(setting == null ? 0 : 1)
+        .allMatch(note -> note.message().contains(String.valueOf(setting)));
   }
 
   @Test

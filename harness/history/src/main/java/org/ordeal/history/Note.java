@@ -60,6 +60,8 @@ public record Note(NoteKind kind, @JsonProperty("sentence") String message) {
     NO_DISK_FAULTS,
     /** A log of faults has a line of which an audit saw nothing. */
     UNSEEN_FAULT,
+    /** The change that would prevent a loss which the settings permit. */
+    REMEDY,
     /** A broker of an audit began anew, and no longer knew the topic. */
     TOPIC_FORGOTTEN;
 

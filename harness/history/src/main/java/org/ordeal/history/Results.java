@@ -172,18 +172,29 @@ public record Results(
 
   /** Returns the same results of a command that ended with another exit code. */
   public Results withExitCode(int code) {
-    return with(code, reason, failures, loggedDefects);
+    return with(code, reason, failures, loggedDefects, notes);
   }
 
   /** Returns the same results with other descriptions of the failures. */
   public Results withFailures(List<Failure> described) {
-    return with(exitCode, reason, described, loggedDefects);
+    return with(exitCode, reason, described, loggedDefects, notes);
   }
 
   /** Returns the same results with sentences on what the logs prove, which also end the reason. */
   public Results withLoggedDefects(List<String> sentences) {
     String longer = String.join(" ", Stream.concat(Stream.of(reason), sentences.stream()).toList());
-    return with(exitCode, longer, failures, sentences);
+    return with(exitCode, longer, failures, sentences, notes);
+  }
+
+  /** Returns the same results with one more note. */
+  public Results with(Note note) {
+    List<Note> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
+    return with(exitCode, reason, failures, loggedDefects, all);
+  }
+
+  /** Returns whether the run passed, and its masters lack messages that they had acknowledged. */
+  public boolean hasPermittedLoss() {
+    return verdict == Verdict.PASS && messages.lost() + messages.unreadable() + followerOnly() > 0;
   }
 
   /**
@@ -194,7 +205,8 @@ public record Results(
     return !failures.isEmpty() && failures.stream().allMatch(Failure::isEarlyAcknowledgement);
   }
 
-  private Results with(int code, String why, List<Failure> described, List<String> logged) {
+  private Results with(
+      int code, String why, List<Failure> described, List<String> logged, List<Note> noted) {
     return new Results(
         verdict,
         code,
@@ -208,7 +220,7 @@ public record Results(
         faults,
         described,
         inconclusive,
-        notes,
+        noted,
         acknowledgements,
         exposure,
         deliveries,
@@ -388,8 +400,17 @@ public record Results(
           message, anomalies, unrecovered, acknowledged, known, resembles, suspect, evidence, null);
     }
 
-    /** Returns the same failure with other clues. */
-    public Failure with(FailureClues hints) {
+    /** Returns the same failure with the defects that explain parts of it. */
+    public Failure withShares(List<DefectShare> parts) {
+      return with(new FailureClues(parts, warnings()));
+    }
+
+    /** Returns the same failure with the lines that servers logged before it. */
+    public Failure withWarnings(List<LoggedWarning> logged) {
+      return logged.isEmpty() ? this : with(new FailureClues(shares(), logged));
+    }
+
+    private Failure with(FailureClues hints) {
       return new Failure(
           message,
           anomalies,
@@ -400,6 +421,11 @@ public record Results(
           suspect,
           evidence,
           hints);
+    }
+
+    /** Returns the warnings and errors that servers newly logged before it, if it is new. */
+    public List<LoggedWarning> warnings() {
+      return clues == null ? List.of() : clues.warnings();
     }
 
     /** Returns each defect that some of its occurrences were recognised as. */
@@ -512,8 +538,24 @@ public record Results(
    * Hints at the cause of a failure that is not simply one known defect. They decide nothing.
    *
    * @param shares the known defects that explain parts of it, the largest part first
+   * @param warnings of a new failure: the lines that servers logged before it, and not before the
+   *     load
    */
-  public record FailureClues(List<DefectShare> shares) {}
+  public record FailureClues(List<DefectShare> shares, List<LoggedWarning> warnings) {}
+
+  /**
+   * A kind of warning or error in the logs of servers.
+   *
+   * @param line the first such line, with its level, and without its time
+   * @param count the number of such lines
+   */
+  public record LoggedWarning(String line, long count, List<String> nodes) {
+
+    /** Returns count, nodes and text in one line. */
+    public String describe() {
+      return "%d x %s: %s".formatted(count, String.join(", ", nodes), line);
+    }
+  }
 
   /** The number of a failure's occurrences that were recognised as one defect. */
   public record DefectShare(DefectMatch defect, long count) {}

@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Note.NoteKind;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.settings.NodeNames;
@@ -156,7 +159,9 @@ public final class Console {
     if (!progress.brief) {
       evidence(results, run.info());
     }
-    results.notes().forEach(note -> paragraph("note: " + note.message()));
+    results.notes().stream()
+        .filter(note -> note.kind() != NoteKind.REMEDY) // It ends the headline.
+        .forEach(note -> paragraph("note: " + note.message()));
     if (interruption.asked() && outcome.exitCode() == ExitCode.INCONCLUSIVE) {
       lines.println(
           "The run was interrupted before it was complete; its results so far are kept (exit code %d)."
@@ -222,13 +227,16 @@ public final class Console {
   /** Prints the verdict and each kind of failure; short output has only the remedy of the worst. */
   private void answer(Results results) {
     List<Headline> headlines = Headline.all(results);
-    String first = results.verdict().label() + ": " + headlines.getFirst().line();
+    // The loss is the news, so no "pass" stands before it.
+    String verdict = results.hasPermittedLoss() ? "" : results.verdict().label() + ": ";
+    String first = verdict + headlines.getFirst().line();
     (json ? err : out).println(coloured(wrapped(first), results.verdict()));
     headlines.getFirst().label().ifPresent(this::paragraph);
     for (Headline other : headlines.subList(1, headlines.size())) {
       paragraph("also: " + (progress.brief ? other.brief() : other.line()));
       other.label().filter(_ -> !progress.brief).ifPresent(this::paragraph);
     }
+    Headline.warnings(results).forEach(line -> (json ? err : out).println(progress.names.in(line)));
     if (!progress.brief
         || (results.verdict() == Verdict.UNKNOWN && results.inconclusive().isEmpty())) {
       paragraph(results.reason());
@@ -237,7 +245,11 @@ public final class Console {
     }
     if (results.verdict() == Verdict.FAIL
         || (progress.brief && results.verdict() == Verdict.UNKNOWN)) {
-      results.inconclusive().forEach(why -> paragraph("unknown: " + why.message()));
+      // If all acknowledgements were violated, none has held: the failure says that already.
+      boolean violated = results.obligations().count(ObligationState.VIOLATED) > 0;
+      results.inconclusive().stream()
+          .filter(why -> !(violated && why.kind() == InconclusiveReason.Kind.NOTHING_AT_STAKE))
+          .forEach(why -> paragraph("unknown: " + why.message()));
     }
   }
 

@@ -215,6 +215,7 @@ public final class CheckCommand extends Subcommand {
         out.println(
             "%s: %s: %s".formatted(run.path(), judgement.verdict().label(), judgement.reason()));
         Headline.labels(judgement).forEach(out::println);
+        Headline.warnings(judgement).forEach(out::println);
         if (judgement.verdict() == Verdict.PASS) {
           out.println(Headline.of(judgement).line());
         }

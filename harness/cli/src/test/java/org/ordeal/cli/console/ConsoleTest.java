@@ -14,8 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.findings.Labeller;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.LoggedWarning;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
@@ -60,8 +62,17 @@ final class ConsoleTest {
         .containsSubsequence(
             "fault  1  power-loss n0 (master)  pass        writes resumed 1.3 s after the fault was lifted (it lasted 9.8 s)",
             " sends: 780 acknowledged",
-            "pass: 22 of 780 acknowledged messages were lost, as these settings allow. Producers")
+            "\n22 of 780 acknowledged messages were lost, as these settings allow. Producers")
         .doesNotContain("failed ");
+  }
+
+  @Test
+  void shouldBeginThePermittedLossWithTheLossAndEndItWithTheRemedy() {
+    assertThat(outcome("waived-power-loss").replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "22 of 780", "Producers", "To keep more, set flushDiskType=SYNC_FLUSH.")
+        .containsOnlyOnce("To keep more")
+        .doesNotContain("pass: ");
   }
 
   @Test
@@ -115,14 +126,22 @@ final class ConsoleTest {
   void shouldSayWhatToDoAboutANewFailure() {
     RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/findings/failed-sync"));
     Results known = run.readResults();
-    Results fresh = known.withFailures(known.failures().stream().map(one -> one.as(null)).toList());
-    assertThat(outcome(run, fresh, false)).contains("New: ", "ordeal run --spec " + run.path());
+    var logged = List.of(new LoggedWarning("ERROR force failed", 240, List.of("n0")));
+    Results fresh =
+        known.withFailures(
+            known.failures().stream()
+                .map(failure -> failure.as(null).withWarnings(logged))
+                .toList());
+    assertThat(outcome(run, fresh, false))
+        .containsSubsequence(
+            "New: ", "240 x n0: ERROR force failed", "ordeal run --spec " + run.path());
   }
 
   private static String outcome(String recorded) {
     RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/runs", recorded));
-    Results results = Judge.of(run).judge(new CheckBudget(Duration.ofMinutes(5), 1L << 30));
-    return outcome(run, results, true);
+    Judge judge = Judge.of(run);
+    Results results = judge.judge(new CheckBudget(Duration.ofMinutes(5), 1L << 30));
+    return outcome(run, Labeller.of(judge).label(results), true);
   }
 
   private static String outcome(RunDirectory run, Results results, boolean verbose) {

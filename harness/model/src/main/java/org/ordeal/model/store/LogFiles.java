@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -50,7 +51,7 @@ public record LogFiles(Path node) {
   /** Passes the lines of each file to a reader, with one character for each byte. */
   public void forEachFile(Consumer<Stream<String>> reader) {
     try (Stream<Path> files = Files.walk(node.resolve("logs"))) {
-      for (Path file : files.filter(path -> path.toString().endsWith(".log")).sorted().toList()) {
+      for (Path file : files.filter(LogFiles::isLog).sorted().toList()) {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
           reader.accept(lines);
         }
@@ -58,5 +59,9 @@ public record LogFiles(Path node) {
     } catch (IOException | UncheckedIOException unreadable) {
       // The callers treat a line that is not found as one that was not logged.
     }
+  }
+
+  private static boolean isLog(Path path) {
+    return path.toString().endsWith(".log") && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
   }
 }

@@ -83,6 +83,19 @@ public final class Guarantees {
     return table;
   }
 
+  /** Returns the effects of those faults of a run under which its settings permit a loss. */
+  public static Set<FaultImpact> costlyImpacts(
+      RunInfo run, List<FaultRecord> faults, FaultTimeline history) {
+    Guarantees table = under(run, faults, history);
+    Set<FaultImpact> impacts = EnumSet.noneOf(FaultImpact.class);
+    for (int number : table.guarantee().losesTo()) {
+      if (faults.get(number).acted()) {
+        impacts.add(table.impact(table.faults.get(number)));
+      }
+    }
+    return impacts;
+  }
+
   private static Schedule.Entry happened(FaultRecord fault) {
     long start = Math.max(0, fault.startNanos());
     long end = Math.max(start, fault.lastNanos());
