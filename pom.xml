@@ -98,7 +98,7 @@
     <jacoco.version>0.8.16</jacoco.version>
     <javadiffutils.version>4.18</javadiffutils.version>
     <javassist.version>3.33.0-GA</javassist.version>
-    <jib.version>0.28.1</jib.version>
+    <jib.version>0.28.4</jib.version>
     <jmh.version>1.37</jmh.version>
     <!-- 1.10 adds a clause that restricts its use, and prints it in the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
@@ -544,8 +544,8 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[25,)</version>
-                  <message>Ordeal is built with a JDK 25 or newer: set JAVA_HOME to one.</message>
+                  <version>[25,26)</version>
+                  <message>Ordeal is built with a JDK 25: set JAVA_HOME to one.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.10,)</version>
