@@ -51,13 +51,13 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Checks a broker's store for damage, a stored run again, or any history.",
-      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Further folders of a commit log follow their store, and the brokers' property files may follow too. No store is written. Exit code 1 means damage, and 2 unread parts or messages in doubt; see the how-to 'After an incident'.",
+      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Further folders of a commit log follow their store, and the brokers' property files may follow too. The release of --system starts on an overlay of each store; no store is written. Exit code 1 means damage, and 2 an untried store, unread parts or messages in doubt; see the how-to 'After an incident'.",
       "A history is a file in JSON lines, in Jepsen's EDN or its history.txt, plain or gzip, or a"
           + " directory with one, such as a run or a store of Jepsen's. Without --model, a run is checked again by the checks of its workload, and its"
           + " verdict is derived again."
     },
     footer = {
-      "  ordeal check master/store slave/store",
+      "  ordeal check master/store slave/store --system 5.5.1",
       "  ordeal check broker.conf --system 5.1.4",
       "  ordeal check history.jsonl --model register",
       "  ordeal check store/latest",
