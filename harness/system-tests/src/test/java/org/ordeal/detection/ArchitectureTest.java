@@ -134,7 +134,7 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage("org.ordeal.runner..", "org.ordeal.explore..")
         .and()
-        .haveNameNotMatching(".*\\.(RunFacts|RunResults|Exploration|RunPlan)")
+        .haveNameNotMatching(".*\\.(RunFacts|RunResults|Exploration)")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.ordeal.findings..")
