@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The cluster that tests run on. On a method it replaces that of the class.
+ * The cluster that tests run on. On a method or a nested class it replaces that of the enclosing
+ * class. It can be part of an annotation of your own.
  *
  * <p>An attribute that is not set comes from the files of {@link #like}, or else has its default.
  */

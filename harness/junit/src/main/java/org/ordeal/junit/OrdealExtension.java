@@ -1,6 +1,8 @@
 package org.ordeal.junit;
 
-import java.lang.reflect.AnnotatedElement;
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotation;
+import static org.junit.platform.commons.support.AnnotationSupport.isAnnotated;
+
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Optional;
@@ -17,8 +19,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /**
  * Gives test methods a running cluster or the outcome of a run; see {@link Cluster}.
  *
- * <p>The cluster of a class serves all its methods, and is healed after each; that of a method ends
- * with it.
+ * <p>The cluster of a class serves all its methods and nested classes, and is healed after each;
+ * that of a method ends with it.
  */
 public final class OrdealExtension
     implements ParameterResolver, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -37,7 +39,7 @@ public final class OrdealExtension
   }
 
   private static TestCluster cluster(ExtensionContext context) {
-    ExtensionContext owner = owner(context);
+    ExtensionContext owner = owner(context).orElseThrow(OrdealExtension::undeclared);
     return owner
         .getStore(NAMESPACE)
         .getOrComputeIfAbsent(
@@ -47,24 +49,18 @@ public final class OrdealExtension
   }
 
   /**
-   * Returns the method if it has a {@link Cluster} of its own, else its class. Its id is the key of
-   * the cluster, since a store also finds what the stores of its parents have.
+   * Returns the innermost method or class with a {@link Cluster}. Its id is the key of the cluster,
+   * since a store also finds what the stores of its parents have.
    */
-  private static ExtensionContext owner(ExtensionContext context) {
-    ExtensionContext owner = context;
-    if (!annotated(context.getElement()).isPresent()) {
-      while (owner.getElement().filter(Method.class::isInstance).isPresent()) {
-        owner = owner.getParent().get();
-      }
-    }
-    return owner;
+  private static Optional<ExtensionContext> owner(ExtensionContext context) {
+    return findAnnotation(context.getElement(), Cluster.class).isPresent()
+        ? Optional.of(context)
+        : context.getParent().flatMap(OrdealExtension::owner);
   }
 
   private static TestRun run(ExtensionContext context) {
     Faults faults =
-        context
-            .getElement()
-            .map(element -> element.getAnnotation(Faults.class))
+        findAnnotation(context.getElement(), Faults.class)
             .orElseThrow(
                 () -> new ParameterResolutionException("A method with a TestRun needs @Faults."));
     TestRun run =
@@ -74,23 +70,21 @@ public final class OrdealExtension
     return run;
   }
 
-  private static Optional<Cluster> annotated(Optional<? extends AnnotatedElement> element) {
-    return element.map(present -> present.getAnnotation(Cluster.class));
+  private static Cluster declared(ExtensionContext context) {
+    return owner(context)
+        .flatMap(owner -> findAnnotation(owner.getElement(), Cluster.class))
+        .orElseThrow(OrdealExtension::undeclared);
   }
 
-  private static Cluster declared(ExtensionContext context) {
-    Optional<Cluster> own = annotated(context.getElement());
-    return (own.isPresent() ? own : annotated(context.getTestClass()))
-        .orElseThrow(
-            () ->
-                new ParameterResolutionException(
-                    "Neither the method nor its class says on which @Cluster it runs."));
+  private static ParameterResolutionException undeclared() {
+    return new ParameterResolutionException(
+        "Neither the method nor its class says on which @Cluster it runs.");
   }
 
   @Override
   public void beforeEach(ExtensionContext context) {
     Method test = context.getRequiredTestMethod();
-    if (test.isAnnotationPresent(Faults.class)
+    if (isAnnotated(test, Faults.class)
         && !Arrays.asList(test.getParameterTypes()).contains(TestRun.class)) {
       throw new ExtensionConfigurationException(
           "@Faults injects nothing without a parameter TestRun. To break a TestCluster, call its methods.");
@@ -99,7 +93,7 @@ public final class OrdealExtension
 
   @Override
   public void afterEach(ExtensionContext context) {
-    ExtensionContext owner = owner(context);
+    ExtensionContext owner = owner(context).orElse(context);
     if (owner.equals(context)) {
       close(context);
     } else {

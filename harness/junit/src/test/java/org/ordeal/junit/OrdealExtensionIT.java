@@ -6,6 +6,8 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +125,76 @@ class OrdealExtensionIT {
         .satisfiesExactly(
             first -> assertThat(first).contains("--topology=dledger"),
             second -> assertThat(second).contains("--topology=single"));
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @Cluster(topology = "single")
+  @interface SingleBroker {}
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @Faults("kill:leader")
+  @interface LeaderKilled {}
+
+  @SingleBroker
+  abstract static class OnASingleBroker {}
+
+  static class HasNestedClasses extends OnASingleBroker {
+    @Test
+    void outer(TestCluster cluster) {
+      cluster.kill("leader");
+    }
+
+    @Nested
+    class Shares {
+      @Nested
+      class Deeper {
+        @RepeatedTest(2)
+        void inner(TestCluster cluster) {
+          cluster.kill("leader");
+        }
+      }
+    }
+
+    @Nested
+    @Cluster(topology = "controller")
+    class HasItsOwn {
+      @Test
+      void inner(TestCluster cluster) {
+        cluster.kill("leader");
+      }
+    }
+  }
+
+  @Test
+  void shouldShareAComposedAndInheritedClusterWithNestedClasses() throws IOException {
+    tests(HasNestedClasses.class).assertStatistics(counts -> counts.succeeded(4));
+
+    assertThat(release.asked())
+        .satisfiesExactly(
+            outer -> assertThat(outer).contains("--topology=single"),
+            own -> assertThat(own).contains("--topology=controller"));
+    assertThat(release.commands).filteredOn("heal {}"::equals).hasSize(4);
+  }
+
+  @SingleBroker
+  static class HasComposedFaults {
+    @Nested
+    class Inner {
+      @Test
+      @LeaderKilled
+      void run(TestRun run) {}
+
+      @Test
+      @LeaderKilled
+      void injectsNothing() {}
+    }
+  }
+
+  @Test
+  void shouldFindComposedFaults() throws IOException {
+    assertThat(failures(HasComposedFaults.class)).anyMatch(why -> why.contains("injects nothing"));
+    assertThat(release.asked()).singleElement().asString().contains("--topology=single");
+    assertThat(home.resolve("spec.json")).content().contains("kill:leader");
   }
 
   @Test
