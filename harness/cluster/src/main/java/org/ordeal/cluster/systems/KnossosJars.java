@@ -26,7 +26,7 @@ public final class KnossosJars {
   /**
    * Returns the class path of Knossos and all that it needs. Only the first call downloads.
    *
-   * @param progress takes a line for each download
+   * @param progress takes a line if a download begins
    * @throws EnvironmentException if it cannot be fetched
    */
   public static String classPath(Consumer<String> progress) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.maven.settings.Settings;
 import org.apache.maven.settings.building.DefaultSettingsBuilderFactory;
@@ -48,7 +49,7 @@ final class MavenRepositories implements AutoCloseable {
   /**
    * Asks the repositories of active profiles, and then Maven Central.
    *
-   * @param progress takes a line for each download
+   * @param progress takes one line if anything is downloaded
    * @throws UsageException if the settings cannot be read
    */
   MavenRepositories(MavenOptions options, Consumer<String> progress) {
@@ -174,9 +175,9 @@ final class MavenRepositories implements AutoCloseable {
     maven.close();
   }
 
-  /** Reports downloads, once for each jar. */
+  /** Says once that a download has begun. Maven downloads with several threads. */
   private static final class Downloads extends AbstractTransferListener {
-
+    private final AtomicBoolean announced = new AtomicBoolean();
     private final Consumer<String> progress;
 
     Downloads(Consumer<String> progress) {
@@ -184,13 +185,12 @@ final class MavenRepositories implements AutoCloseable {
     }
 
     @Override
-    public void transferSucceeded(TransferEvent event) {
-      String name = event.getResource().getResourceName();
-      if (name.endsWith(".jar")) {
+    public void transferStarted(TransferEvent event) {
+      String name = event.getResource().getResourceName().replaceFirst(".*/", "");
+      if (name.matches(".*\\.(pom|jar)") && !announced.getAndSet(true)) {
         progress.accept(
-            "fetched %s (%,d KiB)"
-                .formatted(
-                    name.substring(name.lastIndexOf('/') + 1), event.getTransferredBytes() / 1024));
+            "downloading %s and further libraries into the local Maven repository"
+                .formatted(name.replaceFirst("\\.\\w+$", "")));
       }
     }
   }

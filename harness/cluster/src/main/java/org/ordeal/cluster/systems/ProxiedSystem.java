@@ -40,7 +40,7 @@ public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements 
    * Returns a system that can run the proxies of a cluster too. The proxy is that of the system's
    * own build or release; any other system gets that of the newest release that was tested.
    *
-   * @param progress takes a line for each download
+   * @param progress takes a line if a download begins
    * @throws EnvironmentException if the proxy's jars cannot be fetched
    */
   public static SystemUnderTest of(

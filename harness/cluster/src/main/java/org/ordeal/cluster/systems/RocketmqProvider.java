@@ -85,7 +85,7 @@ public final class RocketmqProvider implements SystemProvider {
   /**
    * Returns the class path of the servers of a release, such as {@code 5.5.1}.
    *
-   * @param progress takes a line for each download
+   * @param progress takes a line if a download begins
    * @throws org.ordeal.model.failure.OrdealException if it does not exist, or cannot be fetched
    */
   public List<Path> serverJars(String version, Consumer<String> progress) {
@@ -106,7 +106,7 @@ public final class RocketmqProvider implements SystemProvider {
   /**
    * Returns the jar of Apache's gRPC client, which has all that it needs inside.
    *
-   * @param progress takes a line for each download
+   * @param progress takes a line if a download begins
    * @throws EnvironmentException if it cannot be fetched
    */
   public static Path grpcClient(Consumer<String> progress) {

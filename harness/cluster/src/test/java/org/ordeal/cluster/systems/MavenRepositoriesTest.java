@@ -44,6 +44,7 @@ class MavenRepositoriesTest {
 
   private final Properties before = (Properties) System.getProperties().clone();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final List<String> progress = new CopyOnWriteArrayList<>();
   private final Map<String, String> environment = new HashMap<>();
   private HttpServer server;
   @TempDir Path home;
@@ -101,7 +102,7 @@ class MavenRepositoriesTest {
   }
 
   private Path fetch() {
-    return Path.of(KnossosJars.classPath(environment, _ -> {}));
+    return Path.of(KnossosJars.classPath(environment, progress::add));
   }
 
   @Test
@@ -112,6 +113,7 @@ class MavenRepositoriesTest {
     requests.clear();
     assertThat(fetch()).exists();
     assertThat(requests).isEmpty();
+    assertThat(progress).singleElement().asString().startsWith("downloading knossos-");
   }
 
   @Test
