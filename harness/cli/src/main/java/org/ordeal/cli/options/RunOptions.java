@@ -255,7 +255,7 @@ public final class RunOptions {
       throw new UsageException(
           "--like cannot be combined with this --spec, which has its own cluster.");
     }
-    return whole;
+    return file.startsWith(KnownDefects.SCHEME) ? whole : StoredBuild.located(whole, path);
   }
 
   /** A simulation repeats a run from its seed. A real cluster gets the faults as they came. */

@@ -17,6 +17,7 @@ import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
 import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.StoreOption;
+import org.ordeal.cli.options.StoredBuild;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.Systems;
@@ -142,7 +143,8 @@ public final class ExploreCommand extends Subcommand {
         "--store",
         "--kubernetes");
     WalkResult before = WalkResult.read(directory);
-    String system = given("--system") ? tested.system : before.system();
+    String system =
+        given("--system") ? tested.system : StoredBuild.located(before.system(), directory);
     return new WalkReplay(console, json).run(system, before.walk());
   }
 
@@ -202,7 +204,7 @@ public final class ExploreCommand extends Subcommand {
     Map<String, String> properties = new TreeMap<>(before.configuration().properties());
     properties.putAll(tested.properties());
     return new ExplorationSpec(
-            given("--system") ? tested.system : before.system(),
+            given("--system") ? tested.system : StoredBuild.located(before.system(), earlier),
             before.configuration(),
             before.metadata(),
             given("--require") ? require : before.require(),

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +170,9 @@ public record RunInfo(
     /** The key in {@link #machine} for the JDK and the JVM options of the brokers. */
     public static final String BROKER_JVM = "brokerJvm";
 
+    /** The key in {@link #machine} for the working directory, at which relative paths begin. */
+    public static final String DIRECTORY = "directory";
+
     /** The key in {@link #machine} for the digest of the build of Ordeal that simulated the run. */
     public static final String SIMULATOR = "simulator";
 
@@ -206,6 +210,7 @@ public record RunInfo(
     /** Returns the origin of a run of this process. */
     public static Origin here(List<String> command, Instant startedAt) {
       Map<String, String> machine = new TreeMap<>();
+      machine.put(DIRECTORY, Path.of("").toAbsolutePath().toString());
       machine.put("process", Long.toString(ProcessHandle.current().pid()));
       machine.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
       machine.put(
