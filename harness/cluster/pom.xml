@@ -14,6 +14,11 @@
   <name>Ordeal: cluster</name>
   <description>Starts systems under test as processes or containers.</description>
 
+  <properties>
+    <!-- With 'required', the build fails if it cannot compile the clock library. -->
+    <ordeal.clock>optional</ordeal.clock>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>
@@ -141,6 +146,7 @@
                     <argument>${project.basedir}/src/main/c/compile</argument>
                     <argument>${project.build.outputDirectory}/org/ordeal/cluster</argument>
                     <argument>${os.arch}</argument>
+                    <argument>${ordeal.clock}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -148,6 +154,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>archive</id>
+      <properties>
+        <ordeal.clock>required</ordeal.clock>
+      </properties>
+    </profile>
+    <profile>
+      <id>release</id>
+      <properties>
+        <ordeal.clock>required</ordeal.clock>
+      </properties>
     </profile>
   </profiles>
 </project>
