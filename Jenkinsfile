@@ -1,5 +1,6 @@
 // Build and unit tests, then the runs of the policy in shards over agents, then the gate.
-// Every agent needs a JDK 25, Maven 3.10 and GCC 16; the shards also need /dev/fuse (ordeal doctor tells).
+// Jenkins installs the tools that are named jdk-25 and maven-3.10 under Manage Jenkins > Tools.
+// Every agent needs GCC 16; the shards also need /dev/fuse (ordeal doctor tells).
 pipeline {
   agent none
 
@@ -24,6 +25,10 @@ pipeline {
   stages {
     stage('Build and test') {
       agent { label 'ordeal' }
+      tools {
+        jdk 'jdk-25'
+        maven 'maven-3.10'
+      }
       steps {
         sh 'rm -rf target/ordeal' // A build that fails early must not publish the last build's page.
         sh 'mvn -B -ntp verify -Pintegration,chaos'
@@ -47,6 +52,10 @@ pipeline {
           }
         }
         agent { label 'ordeal' }
+        tools {
+          jdk 'jdk-25'
+          maven 'maven-3.10'
+        }
         stages {
           stage('Shard') {
             steps {
@@ -63,6 +72,10 @@ pipeline {
 
     stage('Gate') {
       agent { label 'ordeal' }
+      tools {
+        jdk 'jdk-25'
+        maven 'maven-3.10'
+      }
       steps {
         sh 'rm -rf ordeal-store'
         unstash 'shard-1'

@@ -20,7 +20,7 @@ inputs:
     description: The directory of results. Those that are there already are not made again.
     default: ordeal-store
   archive:
-    description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source, which needs a JDK 25, Maven 3.10 and GCC 16 on the runner.
+    description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source. The action installs the JDK, Maven and compiler for that, and leaves the job's defaults alone.
     default: ""
   archive-sha256:
     description: SHA-256 of the archive, from the release's SHA256SUMS. Required with 'archive'.
@@ -31,12 +31,22 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/cache@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+    - id: baseline
+      uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ inputs.store }}/gate-baseline
-        key: ordeal-baseline-${{ inputs.baseline }}-${{ inputs.shard }}-${{ github.job }}-${{ github.run_id }}
+        key: ordeal-baseline-${{ inputs.baseline }}-${{ inputs.shard }}-${{ github.job }}-${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: ordeal-baseline-${{ inputs.baseline }}-${{ inputs.shard }}-
-    # No setup-java: it would replace the job's JDK and settings.xml. The launcher finds the runner's JDK 25.
+    - id: jdk
+      if: inputs.archive == ''
+      uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
+      with:
+        distribution: temurin
+        java-version: "25"
+        # The job keeps its JDK, its settings.xml and its MAVEN_ARGS.
+        set-default: false
+        settings-path: ${{ runner.temp }}/ordeal-maven-settings
+        show-download-progress: true
     - shell: bash
       env:
         SYSTEM: ${{ inputs.system }}
@@ -47,6 +57,7 @@ runs:
         STORE: ${{ inputs.store }}
         ARCHIVE: ${{ inputs.archive }}
         ARCHIVE_SHA256: ${{ inputs.archive-sha256 }}
+        JDK: ${{ steps.jdk.outputs.path }}
       run: |
         home=$GITHUB_ACTION_PATH
         if [ -n "$ARCHIVE" ]; then
@@ -58,10 +69,14 @@ runs:
             exit 64
           fi
           tar -xzf "$home.tar.gz" --strip-components=1 -C "$home"
+        else
+          tools=$("$home/.github/install-tools")
+          while IFS= read -r variable; do export "${variable?}"; done <<<"$tools"
+          export PATH="$MAVEN_HOME/bin:$PATH" ORDEAL_JAVA_HOME="$JDK"
         fi
         "$home/ordeal" gate --run --system "$SYSTEM" --policy "$POLICY" --store "$STORE" \
           ${BASELINE:+--baseline "$BASELINE"} ${ONLY:+--only "$ONLY"} ${SHARD:+--shard "$SHARD"} --summary "$GITHUB_STEP_SUMMARY"
-    - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
+    - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
       if: always() && inputs.artifact != '' && inputs.shard == ''
       with:
         name: ${{ inputs.artifact }}
@@ -73,8 +88,14 @@ runs:
           ${{ inputs.store }}/**/run.json
           ${{ inputs.store }}/**/results.json
     - name: Keep the brokers' files out of the cache
-      if: inputs.shard == ''
+      if: always() && inputs.shard == ''
       shell: bash
       env:
         RESULTS: ${{ inputs.store }}/gate-baseline
       run: '[ ! -d "$RESULTS" ] || find "$RESULTS" -name nodes -prune -exec rm -rf {} +'
+    # actions/cache itself saves only after a job that has passed, and a closed gate fails the job.
+    - uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+      if: always() && steps.baseline.outputs.cache-primary-key != ''
+      with:
+        path: ${{ inputs.store }}/gate-baseline
+        key: ${{ steps.baseline.outputs.cache-primary-key }}

@@ -9,5 +9,5 @@ updates:
       # The tests need these exact releases.
       - dependency-name: "org.apache.rocketmq:*"
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/tools]
     schedule: { interval: monthly }

@@ -12,9 +12,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
-      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
-        with: { distribution: temurin, java-version: "25", cache: maven }
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: ./.github/actions/tools
       - id: release
         shell: bash
         run: |
@@ -31,7 +30,7 @@ jobs:
           ./ordeal gate --run --keep-going --only '*' --system "$SYSTEM" --baseline rocketmq --summary "$GITHUB_STEP_SUMMARY"
           ./ordeal conformance --system "$SYSTEM"
           ./ordeal run application --faults mixed --system "$SYSTEM" --topology controller --hardened
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         if: failure()
         with:
           name: newer-release

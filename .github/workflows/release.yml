@@ -14,9 +14,8 @@ jobs:
     outputs:
       version: ${{ steps.tag.outputs.version }}
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
-      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
-        with: { distribution: temurin, java-version: "25", cache: maven }
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: ./.github/actions/tools
       - name: The tag names the version of the build
         id: tag
         run: |
@@ -36,7 +35,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: ./
         with:
           system: reference
@@ -55,9 +54,8 @@ jobs:
       VERSION: ${{ needs.test.outputs.version }}
       ORDEAL_RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/v${{ needs.test.outputs.version }}
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
-      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
-        with: { distribution: temurin, java-version: "25", cache: maven }
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: ./.github/actions/tools
       - run: mvn -B package -Parchive -DskipTests -pl harness/distribution -am
       - name: Images, for docker load
         working-directory: harness/distribution/target
@@ -75,13 +73,13 @@ jobs:
             (cd "$RUNNER_TEMP/$kind" && bin/ordeal test --topology single --events kill)
           done
       - name: No library has a known vulnerability of high severity that an update fixes
-        uses: anchore/scan-action@1638637db639e0ade3258b51db49a9a137574c3e # v6.5.1
+        uses: anchore/scan-action@11983a512817154c80a9db660c1a184be7513ed6 # v7.4.3
         with:
           sbom: harness/distribution/target/release/ordeal-${{ env.VERSION }}-linux-${{ matrix.processor }}.cdx.json
           severity-cutoff: high
           only-fixed: true
           output-format: table
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: downloads-${{ matrix.processor }}
           path: harness/distribution/target/release
@@ -92,8 +90,8 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
-      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with: { path: downloads, pattern: "downloads-*", merge-multiple: true }
       - name: Publish
         working-directory: downloads

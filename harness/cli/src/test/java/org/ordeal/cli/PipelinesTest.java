@@ -82,10 +82,19 @@ class PipelinesTest {
   void shouldLeaveTheJdkAndTheSettingsOfTheRunnerAlone() throws IOException {
     String action = read("action.yml");
 
-    assertThat(matches("uses: ([^@]+)", action))
-        .extracting(found -> found.group(1))
-        .containsOnly("actions/cache", "actions/upload-artifact");
+    assertThat(action).contains("set-default: false", "settings-path: ${{ runner.temp }}");
     assertThat(action).doesNotContain("GITHUB_ENV", "GITHUB_PATH", ".m2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/ci/ordeal.yml", "action.yml"})
+  void shouldKeepTheBaselineAfterAClosedGate(String name) throws IOException {
+    assertThat(read(name).split("\n +- "))
+        .noneMatch(step -> step.contains("uses: actions/cache@"))
+        .filteredOn(step -> step.contains("uses: actions/cache/save@"))
+        .singleElement()
+        .asString()
+        .contains("if: always()", "gate-baseline");
   }
 
   private static String read(String name) throws IOException {
