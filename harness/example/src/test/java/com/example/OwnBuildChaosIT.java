@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,9 +61,9 @@ class OwnBuildChaosIT {
     }
   }
 
-  @BeforeEach
-  void copyTheFork() throws Exception {
-    assertPasses(run(project, List.of("cp", "-r", CHECKOUT + "/harness/example/fork/.", ".")));
+  private void copy(String example) throws Exception {
+    Path sources = CHECKOUT.resolve("harness/example").resolve(example);
+    assertPasses(run(project, List.of("cp", "-r", sources + "/.", ".")));
   }
 
   private static Build maven(Path folder, String... arguments) throws Exception {
@@ -108,6 +107,7 @@ class OwnBuildChaosIT {
 
   @Test
   void shouldOpenForTheReference() throws Exception {
+    copy("fork");
     assertPasses(maven(project, "verify", "-Dordeal.system=reference"));
 
     assertThat(report()).content().contains("<testcase").doesNotContain("<failure", "<error");
@@ -116,6 +116,7 @@ class OwnBuildChaosIT {
 
   @Test
   void shouldNameTheGuaranteeThatTheForkBreaksOnItsOwnJdk() throws Exception {
+    copy("fork");
     Build build =
         maven(
             project,
@@ -136,6 +137,7 @@ class OwnBuildChaosIT {
 
   @Test
   void shouldAskForAPolicyAndThenWriteOne() throws Exception {
+    copy("fork");
     Path policy = project.resolve("ordeal-policy.yaml");
     Files.delete(policy);
 
@@ -146,8 +148,69 @@ class OwnBuildChaosIT {
     assertThat(policy).content().contains("single");
   }
 
+  /** Runs the command that a build has printed after some words. Its paths have no blanks. */
+  private static Build follow(Build advising, String words, Path folder) throws Exception {
+    String start = words + " mvn ";
+    assertThat(advising.output()).contains(start);
+    String rest = advising.output().substring(advising.output().lastIndexOf(start));
+    return maven(folder, rest.lines().findFirst().orElseThrow().replace(start, "").split(" "));
+  }
+
+  @Test
+  void shouldAdviseCommandsThatWorkAtTheRootOfABuildWithModules() throws Exception {
+    copy("reactor");
+    Files.delete(project.resolve("distribution/ordeal-policy.yaml"));
+
+    Build noPolicy = maven(project, "-Prelease-all,chaos", "-Dordeal.only=stage-1", "verify");
+    Build written = follow(noPolicy, "Write a first one:", project);
+    assertPasses(written);
+    assertThat(written.output()).doesNotContain("ordeal gate");
+
+    Build preview = follow(written, "Preview it:", project);
+    assertPasses(preview);
+    assertThat(preview.output()).contains("SYNC_FLUSH");
+    assertThat(project.resolve("distribution/target/ordeal")).doesNotExist();
+  }
+
+  /** Adds the bug of the small fork to the reactor, and returns its source file. */
+  private Path skipTheSync() throws IOException {
+    String watcher = "src/main/java/org/apache/rocketmq/store/FlushDiskWatcher.java";
+    return Files.copy(
+        CHECKOUT.resolve("harness/example/fork").resolve(watcher),
+        project.resolve("store").resolve(watcher));
+  }
+
+  @Test
+  void shouldGateOnlyTheDistributionThatTheReactorHasBuilt() throws Exception {
+    copy("reactor");
+    assertPasses(maven(project, "-Prelease-all,chaos", "verify"));
+    skipTheSync();
+
+    assertThat(maven(project, "-Pchaos", "-pl", "distribution", "verify").errors())
+        .contains("does not package com.example:store");
+    assertThat(maven(project, "-Pchaos", "verify").errors())
+        .contains("lib/0-store.jar is not the jar that this reactor has built");
+    assertThat(project.resolve("distribution/target/failsafe-reports/TEST-ordeal.xml"))
+        .content()
+        .contains("<error", "0-store.jar");
+  }
+
+  @Test
+  void shouldRepeatAFailureFromAnyFolderUntilItIsRepaired() throws Exception {
+    copy("reactor");
+    Path bug = skipTheSync();
+
+    Build closed = maven(project, "-Prelease-all,chaos", "verify");
+    assertThat(closed.errors()).contains("The gate is closed", "durability");
+    assertThat(follow(closed, "Repeat it:", shared).errors()).contains("trial has failed");
+
+    Files.delete(bug);
+    assertPasses(follow(closed, "Repeat it:", shared));
+  }
+
   @Test
   void shouldRunTheJunitExtensionWithTheUsersFiles() throws Exception {
+    copy("fork");
     String dependency =
         "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s<scope>test</scope></dependency>";
     String platform = "<classifier>linux-%s</classifier>".formatted(System.getProperty("os.arch"));

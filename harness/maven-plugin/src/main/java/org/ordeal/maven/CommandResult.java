@@ -12,6 +12,9 @@ import org.apache.maven.plugin.MojoFailureException;
 
 /** The end of a command of Ordeal. */
 final class CommandResult {
+  /** The exit code of a failed run, or of a gate that has decided, and is closed. */
+  static final int FAILED = 1;
+
   private static final String ERROR_PREFIX = "ordeal: ";
   private static final long STOP_SECONDS = 60;
 

@@ -4,8 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import javax.inject.Inject;
 import org.apache.maven.plugin.MojoFailureException;
@@ -23,23 +21,11 @@ import org.jspecify.annotations.Nullable;
     requiresDependencyResolution = ResolutionScope.RUNTIME,
     threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters.
-public final class GateMojo extends PolicyMojo {
-
-  /** An earlier release, such as {@code rocketmq:5.5.1}. Its failures do not close the gate. */
-  @Parameter(property = "ordeal.baseline")
-  private @Nullable String baseline;
-
-  /** A part of the policy, as {@code ordeal gate --only} takes it. */
-  @Parameter(property = "ordeal.only")
-  private @Nullable String only;
+public final class GateMojo extends PlanMojo {
 
   /** Goes on after the first failure. */
   @Parameter(property = "ordeal.keepGoing", defaultValue = "false")
   private boolean keepGoing;
-
-  /** Folder for the page and the runs. Results of the same build that it has already count. */
-  @Parameter(property = "ordeal.store", defaultValue = "${project.build.directory}/ordeal")
-  private File store;
 
   /** Folder for {@code TEST-ordeal.xml}. */
   @Parameter(defaultValue = "${project.build.directory}/failsafe-reports")
@@ -69,20 +55,11 @@ public final class GateMojo extends PolicyMojo {
       GateReport.writeUntested(published, String.valueOf(notStarted.getMessage()));
       throw notStarted;
     }
-    getLog().info(GateReport.publish(result, written, published));
+    getLog().info(GateReport.publish(result, written, published, commands()));
   }
 
   private List<String> arguments() throws IOException, MojoFailureException {
-    if (!Files.exists(policyFile())) {
-      throw new MojoFailureException(
-          "There is no policy " + policyFile() + ". 'mvn package ordeal:init' writes a first one.");
-    }
-    List<String> arguments = new ArrayList<>(Arrays.asList("gate", "--run"));
-    add(arguments, "--system", currentSystem());
-    add(arguments, "--policy", policy);
-    add(arguments, "--store", store.getPath());
-    add(arguments, "--baseline", baseline);
-    add(arguments, "--only", only);
+    List<String> arguments = gate("--run");
     add(arguments, "--summary", summary);
     if (keepGoing) {
       arguments.add("--keep-going");

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -25,19 +26,27 @@ final class GateReport {
   /** The class of the test cases that are about the whole gate. */
   private static final String SUMMARY_CLASS = "ordeal.summary";
 
-  /** The exit code of a gate that has decided, and is closed. */
-  private static final int CLOSED = 1;
-
   private final int tests;
   private final int skipped;
   private final List<String> failures;
   private final List<String> errors;
+
+  /** The output of the failed test cases. The last lines of each are links to its evidence. */
+  private final List<String> failureOutput = new ArrayList<>();
 
   private GateReport(Document xml) {
     tests = xml.getElementsByTagName("testcase").getLength();
     skipped = xml.getElementsByTagName("skipped").getLength();
     failures = messages(xml.getElementsByTagName("failure"));
     errors = messages(xml.getElementsByTagName("error"));
+    NodeList outputs = xml.getElementsByTagName("system-out");
+    for (int i = 0; i < outputs.getLength(); i++) {
+      Element test = (Element) outputs.item(i).getParentNode();
+      if (test.getTagName().equals("testcase")
+          && test.getElementsByTagName("failure").getLength() > 0) {
+        Collections.addAll(failureOutput, outputs.item(i).getTextContent().split("\n", -1));
+      }
+    }
   }
 
   /**
@@ -46,7 +55,7 @@ final class GateReport {
    * @return the counts of an open gate
    * @throws MojoFailureException unless both the report and the exit code say that it is open
    */
-  static String publish(CommandResult result, Path written, Path published)
+  static String publish(CommandResult result, Path written, Path published, MavenCommands commands)
       throws IOException, MojoFailureException {
     GateReport report = Files.exists(written) ? read(written) : null;
     if (report == null || report.passed() != (result.exitCode() == 0)) {
@@ -62,9 +71,28 @@ final class GateReport {
       return report.counts();
     }
     String why =
-        result.exitCode() == CLOSED ? "\n" + report.problems() : " " + result.error() + "\n";
+        result.exitCode() == CommandResult.FAILED
+            ? "\n" + report.problems() + report.repeatAdvice(written, commands)
+            : " " + result.error() + "\n";
     throw new MojoFailureException(
         "The gate is closed." + why + "See " + written.resolveSibling("index.html"));
+  }
+
+  /** Returns a line with the command that repeats the first failure; empty if there is none. */
+  private String repeatAdvice(Path written, MavenCommands commands) {
+    for (String line : failureOutput) {
+      String translated = commands.translate(line);
+      if (!translated.equals(line)) {
+        return translated + "\n";
+      }
+      if (line.endsWith("/report.html")) {
+        Path run = written.resolveSibling(line).normalize().getParent();
+        if (run != null && Files.exists(run.resolve("spec.json"))) {
+          return "Repeat it: " + commands.repeat(run) + "\n";
+        }
+      }
+    }
+    return "";
   }
 
   static GateReport read(Path file) throws IOException {

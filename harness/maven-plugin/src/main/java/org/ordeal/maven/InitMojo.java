@@ -9,7 +9,6 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
-import org.apache.maven.project.MavenProject;
 import org.eclipse.aether.RepositorySystem;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +24,6 @@ public final class InitMojo extends PolicyMojo {
   @Parameter(property = "ordeal.like")
   private List<String> like = new ArrayList<>();
 
-  @Parameter(defaultValue = "${reactorProjects}", readonly = true)
-  private List<MavenProject> reactor = new ArrayList<>();
-
   /** Creates the goal. */
   @Inject
   public InitMojo(RepositorySystem resolver) {
@@ -36,19 +32,11 @@ public final class InitMojo extends PolicyMojo {
 
   @Override
   void run() throws IOException, MojoFailureException {
-    if (!declaresPlugin(project) && reactor.stream().anyMatch(InitMojo::declaresPlugin)) {
-      return; // another module of the same build
-    }
     List<String> arguments = new ArrayList<>(Arrays.asList("gate", "--init"));
     add(arguments, "--system", system());
     add(arguments, "--policy", policy);
     add(arguments, "--topology", topology);
     like.forEach(file -> add(arguments, "--like", file));
     ordeal(arguments).requireSuccess();
-    getLog().info("With Maven: review and commit the policy, then run 'mvn verify'.");
-  }
-
-  private static boolean declaresPlugin(MavenProject module) {
-    return module.getPlugin("org.ordeal:ordeal-maven-plugin") != null;
   }
 }

@@ -27,8 +27,8 @@ final class ModuleJars {
         throw new MojoFailureException(
             "This module has no rocketmq-"
                 + part
-                + " among its jars. Add that dependency, move the plugin to the module that packs"
-                + " your servers, or name the build, as in <system>dist:target/rocketmq</system>.");
+                + " among its jars. Activate the profile that has the plugin, add that dependency,"
+                + " move the plugin to the module that packs your servers, or name the build, as in <system>dist:target/rocketmq</system>.");
       }
     }
     Path lib = folder.resolve("lib");

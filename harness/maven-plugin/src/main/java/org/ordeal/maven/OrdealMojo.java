@@ -73,8 +73,20 @@ abstract class OrdealMojo extends AbstractMojo {
   /** Does the goal's work. */
   abstract void run() throws IOException, MojoFailureException;
 
+  /** Returns whether another module of this build does the goal's work. */
+  boolean isForAnotherModule() {
+    return false;
+  }
+
+  final MavenCommands commands() {
+    return MavenCommands.of(session, version);
+  }
+
   @Override
   public final void execute() throws MojoExecutionException, MojoFailureException {
+    if (isForAnotherModule()) {
+      return;
+    }
     if (skip) {
       getLog().warn("Ordeal is skipped: nothing was tested.");
       return;
@@ -99,7 +111,8 @@ abstract class OrdealMojo extends AbstractMojo {
     }
     environmentVariables.forEach(
         (name, value) -> environment.put(name, value == null ? "" : value));
-    return CommandResult.of(command, getLog()::info);
+    MavenCommands commands = commands();
+    return CommandResult.of(command, line -> getLog().info(commands.translate(line)));
   }
 
   /** Adds an option, unless its value is missing or empty. */

@@ -9,6 +9,7 @@ import java.util.List;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
 import org.eclipse.aether.RepositorySystem;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,15 @@ abstract class PolicyMojo extends OrdealMojo {
     super(resolver);
   }
 
-  final Path policyFile() {
-    return workingDirectory.toPath().resolve(policy);
+  /** Maven runs a goal of the command line in every module. */
+  @Override
+  final boolean isForAnotherModule() {
+    return !declaresPlugin(project)
+        && session.getProjects().stream().anyMatch(PolicyMojo::declaresPlugin);
+  }
+
+  private static boolean declaresPlugin(MavenProject module) {
+    return module.getPlugin(MavenCommands.PLUGIN) != null;
   }
 
   /** Returns {@link #system()}, unless it is a distribution without this build's code. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GateReportTest {
   private static final String PASSED = "<testcase name='sync'/>";
   private static final String LOST = "<testcase name='sync'><failure message='4 lost'/></testcase>";
+  private static final MavenCommands MAVEN =
+      new MavenCommands(List.of("-Pchaos"), "ordeal:", Path.of("/src/pom.xml"));
 
   @TempDir Path store;
 
@@ -26,7 +29,7 @@ class GateReportTest {
   private String publish(int exitCode, String error, String cases) throws Exception {
     Path written =
         Files.writeString(store.resolve("junit.xml"), "<testsuite>" + cases + "</testsuite>");
-    return GateReport.publish(new CommandResult(exitCode, error), written, published());
+    return GateReport.publish(new CommandResult(exitCode, error), written, published(), MAVEN);
   }
 
   @Test
@@ -57,6 +60,33 @@ class GateReportTest {
   }
 
   @Test
+  void shouldNameTheCommandThatRepeatsTheFailedRun() throws IOException {
+    for (String run : List.of("sound", "it's lost")) {
+      Files.createFile(Files.createDirectory(store.resolve(run)).resolve("spec.json"));
+    }
+    String cases =
+        "<testcase><system-out>sound/report.html</system-out></testcase>"
+            + "<testcase><failure/><system-out>4 lost\nit's lost/report.html</system-out></testcase>";
+
+    assertThatThrownBy(() -> publish(1, "", cases))
+        .hasMessageContaining(
+            "mvn -Pchaos package ordeal:repeat -DskipTests -f /src/pom.xml -Dordeal.result='%s/it'\\''s lost'\n",
+            store);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run --spec /runs/1", "explore --image '/my runs/it'\\''s'"})
+  void shouldTranslateTheCommandThatOrdealAdvises(String command) {
+    String cases =
+        "<testcase><failure/><system-out>Repeat it: ordeal %s</system-out></testcase>"
+            .formatted(command);
+
+    assertThatThrownBy(() -> publish(1, "", cases))
+        .hasMessageContainingAll(
+            "Repeat it: mvn -Pchaos", " -Dordeal.result=" + command.split(" ", 3)[2] + "\n");
+  }
+
+  @Test
   void shouldOpenIfEveryFailureIsInherited() throws Exception {
     String cases =
         "<testcase classname='ordeal.summary' name='Is it worse?'/><testcase name='sync'><skipped/></testcase>";
@@ -82,7 +112,8 @@ class GateReportTest {
   void shouldQuoteOrdealIfThereIsNoReport() {
     CommandResult killed = new CommandResult(137, "");
 
-    assertThatThrownBy(() -> GateReport.publish(killed, store.resolve("junit.xml"), published()))
+    assertThatThrownBy(
+            () -> GateReport.publish(killed, store.resolve("junit.xml"), published(), MAVEN))
         .hasMessageContaining("exit code 137");
   }
 }
