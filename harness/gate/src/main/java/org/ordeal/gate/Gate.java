@@ -128,7 +128,8 @@ public final class Gate {
             : failedRules.stream()
                 .flatMap(rule -> firstTrials.getOrDefault(rule, List.of()).stream())
                 .toList();
-    return new GateDecision(rows, damaged, divergent(), distinct(requests), distinct(useful));
+    return new GateDecision(
+        rows, Map.of(), damaged, divergent(), distinct(requests), distinct(useful));
   }
 
   /** Leaves out a request for a try that an earlier request makes for another purpose. */
@@ -365,18 +366,20 @@ public final class Gate {
   }
 
   private List<TryResult> withHistories(String kind) {
-    return candidate.withReplays(kind).stream().filter(one -> !one.history().isEmpty()).toList();
+    return candidate.withReplays(kind).stream().filter(TryResult::isReplayable).toList();
   }
 
   private List<TryResult> divergent() {
-    Map<List<Object>, String> histories = new HashMap<>();
-    return candidate.all().stream()
-        .filter(one -> !one.history().isEmpty())
-        .filter(
-            one ->
-                !histories
-                    .computeIfAbsent(List.of(one.id().kind(), one.id().seed()), _ -> one.history())
-                    .equals(one.history()))
-        .toList();
+    record Input(String kind, long seed) {}
+    Map<Input, String> first = new HashMap<>();
+    List<TryResult> divergent = new ArrayList<>();
+    for (TryResult made : candidate.all().stream().filter(TryResult::isReplayable).toList()) {
+      String earlier =
+          first.putIfAbsent(new Input(made.id().kind(), made.id().seed()), made.history());
+      if (earlier != null && !earlier.equals(made.history())) {
+        divergent.add(made);
+      }
+    }
+    return divergent;
   }
 }

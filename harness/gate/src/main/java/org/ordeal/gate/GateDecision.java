@@ -1,11 +1,14 @@
 package org.ordeal.gate;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The answer of the gate on one build. Immutable.
  *
+ * @param checks the results of limits and other measurements, by rule or {@link #WHOLE_BUILD}
  * @param damaged the tries of the candidate whose evidence cannot be trusted
  * @param divergent simulated tries that gave another history than an earlier try of their seed
  * @param requests the tries that would complete every row, in the order in which to make them
@@ -14,10 +17,14 @@ import java.util.Set;
  */
 public record GateDecision(
     List<DecidedRow> rows,
+    Map<String, List<RuleCheck>> checks,
     List<TryResult> damaged,
     List<TryResult> divergent,
     List<TryRequest> requests,
     List<TryRequest> useful) {
+
+  /** The rule of the checks that are about no single rule. */
+  public static final String WHOLE_BUILD = "";
 
   /**
    * One guarantee under one fault.
@@ -49,12 +56,36 @@ public record GateDecision(
     }
   }
 
+  /**
+   * Returns the decision with the results of measurements. Those depend on the rows: a limit on a
+   * median is exceeded only once its rule has all tries.
+   */
+  public GateDecision measured(Map<String, List<RuleCheck>> results) {
+    boolean exceeded = standings(results).anyMatch(Standing.BROKEN::equals);
+    return new GateDecision(
+        rows, Map.copyOf(results), damaged, divergent, requests, exceeded ? List.of() : useful);
+  }
+
+  private static Stream<Standing> standings(Map<String, List<RuleCheck>> results) {
+    return results.values().stream().flatMap(List::stream).map(RuleCheck::standing);
+  }
+
+  private Stream<Standing> standings() {
+    return Stream.concat(rows.stream().map(DecidedRow::standing), standings(checks));
+  }
+
+  /** Returns whether no further try can open the gate. */
+  public boolean closedForGood() {
+    return !damaged.isEmpty()
+        || !divergent.isEmpty()
+        || standings().anyMatch(Standing.BROKEN::equals);
+  }
+
   /** Returns whether the build may be released. */
   public boolean open() {
     return !rows.isEmpty()
-        && damaged.isEmpty()
-        && divergent.isEmpty()
+        && !closedForGood()
         && requests.isEmpty()
-        && rows.stream().allMatch(row -> row.standing.leavesOpen());
+        && standings().allMatch(Standing::leavesOpen);
   }
 }

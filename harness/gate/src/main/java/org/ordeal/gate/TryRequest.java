@@ -27,6 +27,8 @@ public record TryRequest(
     /** A symptom must be attributed. */
     COMPARISON,
     /** A seed of the simulation must give the same history again. */
-    REPLAY
+    REPLAY,
+    /** The plan is met, and the user has given more time. */
+    SPARE_TIME
   }
 }

@@ -55,6 +55,9 @@ public record TryResult(
     DAMAGED
   }
 
+  /** Marks the history of a try that another release of Ordeal has simulated. */
+  private static final String OF_OTHER_RELEASE = "of another release: ";
+
   public TryResult {
     faults = List.copyOf(faults);
     occurrences = List.copyOf(occurrences);
@@ -67,6 +70,17 @@ public record TryResult(
 
   public TryResult with(TryId other) {
     return new TryResult(other, state, problem, history, faults, occurrences);
+  }
+
+  /** Returns the try as one of another release of Ordeal, whose seeds give other histories. */
+  public TryResult ofOtherRelease() {
+    String marked = history.isEmpty() ? "" : OF_OTHER_RELEASE + history;
+    return new TryResult(id, state, problem, marked, faults, occurrences);
+  }
+
+  /** Returns whether its seed must give its history again. Only a ledger tells the release. */
+  boolean isReplayable() {
+    return id.number >= 0 && !history.isEmpty() && !history.startsWith(OF_OTHER_RELEASE);
   }
 
   /** Returns the try without what it has learnt of another baseline than this one. */

@@ -2,6 +2,7 @@ package org.ordeal.cli.files;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ import org.ordeal.suite.release.GateRequest;
 import org.ordeal.suite.release.GateRequest.ResultPlaces;
 import org.ordeal.suite.release.ReleaseGate;
 import org.ordeal.suite.release.ReleaseGate.Persistence;
+import org.ordeal.suite.release.TimeLimit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,7 +84,7 @@ public final class GateCommand extends Subcommand {
   @Option(
       names = "--dry-run",
       description =
-          "Print the clusters, settings, faults and expected minutes of the missing results, and start nothing.")
+          "Print the missing tries and expected minutes of each rule, and start nothing. For one rule, also its settings and faults.")
   boolean dryRun;
 
   @Option(
@@ -98,7 +100,7 @@ public final class GateCommand extends Subcommand {
       names = "--baseline",
       paramLabel = "SYSTEM|DIR",
       description =
-          "An earlier release, or its results. A failure that it has about as often leaves the gate open. With a release, the summary lists the changed lines that never ran. Default: 'baseline' of the policy.")
+          "An earlier release, or its results. A failure that it has too leaves the gate open. With a release, the summary lists the changed lines that never ran. Default: 'baseline' of the policy.")
   @Nullable String baseline;
 
   @Mixin StoreOption store;
@@ -129,6 +131,13 @@ public final class GateCommand extends Subcommand {
 
   @Option(names = "--keep-going", description = "With --run: do not stop at the first failure.")
   boolean keepGoing;
+
+  @Option(
+      names = "--time",
+      paramLabel = "DURATION",
+      description =
+          "With --run: begin no try that would end later. Time that is left goes to further seeds. Default: 'time' of the policy, or no limit.")
+  @Nullable Duration time;
 
   @Option(
       names = "--shard",
@@ -170,6 +179,9 @@ public final class GateCommand extends Subcommand {
       throw new UsageException(
           "--keep-going needs --run; --like needs --init; --init excludes --only.");
     }
+    if (!run) {
+      refuse("needs --run", "--time");
+    }
     boolean asJob = kubernetes.asked();
     if (asJob && !run) {
       throw new UsageException("--kubernetes needs --run.");
@@ -185,6 +197,7 @@ public final class GateCommand extends Subcommand {
     if (asJob && !dryRun) {
       return inPods(rules, console, output);
     }
+    Optional<TimeLimit> limit = Optional.ofNullable(time).or(rules::time).map(TimeLimit::fromNow);
     Testbed testbed = output.wholeMachine();
     ReleaseGate gate = gate(rules, stored(), console);
     if (dryRun) {
@@ -203,6 +216,7 @@ public final class GateCommand extends Subcommand {
           "The policy states SYNC_FLUSH or has disk faults, and a real cluster needs FUSE for both. %s For a weaker test, add 'allow-untested: synced' or 'runtime: simulation' to its defaults, or choose other rules by --only."
               .formatted(fuse.reason()));
     }
+    limit.ifPresent(gate::limitTime);
     changes.ifPresent(
         lines -> {
           testbed.recordCoverage(lines.instrumented(Machine.cache("coverage")));
@@ -219,8 +233,8 @@ public final class GateCommand extends Subcommand {
 
   private ExitCode printShard(GateReport report, SummaryOutput output) {
     String done =
-        "Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards."
-            .formatted(shard);
+        "Shard %s %s, and decides nothing: run 'ordeal gate' on the stores of all shards."
+            .formatted(shard, report.ranOutOfTime() ? "has run out of time" : "is done");
     output.print(report.summary(GateCommand::headline).unfinished(done));
     return ExitCode.PASS;
   }

@@ -147,8 +147,7 @@ public final class MatrixCommand extends Subcommand {
 
   @Option(
       names = "--dry-run",
-      description =
-          "Print the clusters, settings, faults and expected minutes of the missing runs, and start nothing.")
+      description = "Print the missing runs and expected minutes of each cell, and start nothing.")
   private boolean dryRun;
 
   @Mixin private ShardOptions kubernetes;

@@ -32,8 +32,9 @@ public final class BuildClasses {
   private static final List<String> PACKAGES =
       List.of("org/apache/rocketmq", "io/openmessaging/storage", "org/ordeal/broker");
 
-  /** Generated messages and shaded libraries. */
-  private static final Pattern FOREIGN = Pattern.compile(".*/(logging|shaded|proxy|tools)/.*");
+  /** Generated messages, shaded libraries, and programs of a distribution that no trial starts. */
+  private static final Pattern FOREIGN =
+      Pattern.compile(".*/(logging|shaded|proxy|tools|container|example)/.*");
 
   private static final Pattern OF_WALKS =
       Pattern.compile(

@@ -199,9 +199,7 @@ public record EventResult(
     }
     Map<String, String> remedy = new TreeMap<>();
     for (Failure failure : round.failures()) {
-      if (failure.known() != null) {
-        remedy.putAll(failure.known().properties());
-      }
+      failure.defects().forEach(defect -> remedy.putAll(defect.properties()));
     }
     List<String> advice = new ArrayList<>(Headline.labels(round));
     advice.addAll(round.loggedDefects());

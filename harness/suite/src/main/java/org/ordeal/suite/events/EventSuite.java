@@ -47,6 +47,9 @@ import org.ordeal.verdict.program.ProgramResult.MessageFlow;
  */
 public record EventSuite(Testbed testbed, Invocation invocation) {
 
+  /** The result of each event that Ctrl-C has kept from running. */
+  static final String INTERRUPTED = "The test was interrupted.";
+
   /**
    * The results of one configuration.
    *
@@ -173,7 +176,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
               : ended;
       testbed.stopIfAsked();
     } catch (InterruptedException asked) {
-      ended = "The test was interrupted.";
+      ended = INTERRUPTED;
     } catch (EnvironmentException cannot) {
       if (all.isEmpty()) {
         throw cannot;

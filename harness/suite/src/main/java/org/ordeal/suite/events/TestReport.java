@@ -79,7 +79,19 @@ public record TestReport(
             + (complete ? "" : " in the chosen events; the rest was not tested");
     String all = parts.isEmpty() ? none : String.join("; ", parts);
     all += before.program().isEmpty() ? "" : coverage();
-    return Character.toUpperCase(all.charAt(0)) + all.substring(1) + ".";
+    return interruption() + Character.toUpperCase(all.charAt(0)) + all.substring(1) + ".";
+  }
+
+  private String interruption() {
+    int all = before.events().size();
+    long left =
+        before.events().stream()
+            .filter(event -> event.what().equals(EventSuite.INTERRUPTED))
+            .count();
+    return left == 0
+        ? ""
+        : "The test was interrupted after %d of %s. "
+            .formatted(all - left, Plurals.counted(all, "event"));
   }
 
   /** Says what was checked of the program, and which of the usual troubles it has met. */

@@ -19,6 +19,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.gate.RuleCheck;
 import org.ordeal.gate.Standing;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,6 +43,7 @@ import org.ordeal.suite.trial.RunScenario;
  * @param rules by stage, and then by line
  * @param omitted what the author has left out, for the summary
  * @param coverage the minimum percentage of the changed lines that must run
+ * @param time the limit of one call that makes results
  * @param warnings a sentence for each key that has no effect
  */
 public record Policy(
@@ -51,6 +53,7 @@ public record Policy(
     Tolerances tolerances,
     List<String> omitted,
     Optional<Double> coverage,
+    Optional<Duration> time,
     List<String> warnings) {
 
   /** The message for a baseline such as that of an unset variable of a pipeline. */
@@ -59,7 +62,7 @@ public record Policy(
 
   static final List<String> KEYS =
       List.of(
-          "name baseline defaults guarantees transitions scenarios controls explorations searches conformance accept notes omitted coverage"
+          "name baseline defaults guarantees transitions scenarios controls explorations searches conformance accept notes omitted coverage time"
               .split(" "));
   static final List<String> ACCEPTANCE_KEYS =
       List.of("guarantee", "fault", "anomaly", "detail", "reason", "until");
@@ -157,6 +160,7 @@ public record Policy(
         new Tolerances(accepted, notes),
         policy.list("omitted", what -> what),
         policy.minimumPercent("coverage"),
+        policy.millis("time").map(millis -> Duration.ofMillis(Math.round(millis))),
         policy.warnings());
   }
 

@@ -12,13 +12,16 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ import org.ordeal.gate.Harm;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest;
 import org.ordeal.gate.TryRequest.BuildRole;
+import org.ordeal.gate.TryRequest.Purpose;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
@@ -71,6 +75,8 @@ final class BuildGate {
    * @param source never {@code NONE}
    */
   record BaselineBuild(BuildName name, BaselineSource source) {}
+
+  private static final int CHANGED_CODE_FACTOR = 4;
 
   final BuildName build;
   final @Nullable BaselineBuild baseline;
@@ -178,6 +184,9 @@ final class BuildGate {
               ? Optional.of(planned.get().read(id, runs))
               : plan.adopt(stored.directory(), request.places().onlyPlanned())
                   .map(scenario -> readAdopted(scenario, id));
+      if (end != null && planned.isPresent()) {
+        result = result.map(TryResult::ofOtherRelease); // Else the ledger's reading was returned.
+      }
       return result.map(
           one ->
               killed
@@ -379,6 +388,30 @@ final class BuildGate {
         .orElseGet(
             () ->
                 plan.scenario(wanted.kind()).seed(name(wanted.build()).digest(), wanted.number()));
+  }
+
+  /**
+   * Asks for one more seed of each simulated fault of the policy, the least tried first.
+   *
+   * @param runsChangedCode tells it of a try; such kinds get several times as many seeds
+   */
+  List<TryRequest> furtherSeeds(Predicate<TryResult> runsChangedCode) {
+    Map<TryRequest, Integer> effort = new LinkedHashMap<>();
+    for (String kind : plan.simulatedFaults()) {
+      List<TryResult> made =
+          candidateTries.stream().filter(result -> result.id().kind().equals(kind)).toList();
+      if (!made.isEmpty()) {
+        int next = made.stream().mapToInt(result -> result.id().number()).max().orElseThrow() + 1;
+        effort.put(
+            new TryRequest(
+                BuildRole.CANDIDATE, kind, next, OptionalLong.empty(), Purpose.SPARE_TIME),
+            made.size() * (runsChangedCode.test(made.getFirst()) ? 1 : CHANGED_CODE_FACTOR));
+      }
+    }
+    return effort.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns the number of tries that were made for a request with a seed. */

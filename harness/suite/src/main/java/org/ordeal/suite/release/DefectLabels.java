@@ -27,7 +27,7 @@ public final class DefectLabels {
                   .filter(group -> group.anomaly().kind().id().equals(shown.symptom().anomaly()))
                   .flatMap(group -> Stream.ofNullable(group.known()))
               : failures(new RunDirectory(result).readResults(), shown).stream()
-                  .flatMap(failure -> Stream.ofNullable(failure.known()));
+                  .flatMap(failure -> failure.defects().stream());
       return labels.map(DefectMatch::message).distinct().toList();
     } catch (UsageException noResults) {
       return List.of();

@@ -80,13 +80,10 @@ final class GateAnswers {
       return "";
     }
     long fewest = ofFaults.stream().mapToLong(DecidedRow::trials).min().orElseThrow();
-    long all = ofFaults.stream().mapToLong(DecidedRow::trials).sum();
-    String together =
-        all == fewest
-            ? ""
-            : ", or in %s of all %d".formatted(RowText.percent(Confidence.upperBound(0, all)), all);
-    return " These trials find a failure (95 %% sure) if it shows in %s of the trials of one fault%s."
-        .formatted(RowText.percent(Confidence.upperBound(0, fewest)), together);
+    return fewest == 0
+        ? ""
+        : " A failure in fewer than %s of the trials of a fault can be missed (95 %% confidence)."
+            .formatted(RowText.percent(Confidence.upperBound(0, fewest)));
   }
 
   private static SummaryAnswer comparison(List<DecidedRow> rows, boolean trusted) {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Streams;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -20,11 +21,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.systems.Digests;
 import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.gate.Gate;
 import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GateDecision.DecidedRow;
+import org.ordeal.gate.RuleCheck;
 import org.ordeal.gate.Standing;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -43,7 +44,6 @@ import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.suite.policy.ConformanceRule;
 import org.ordeal.suite.policy.PlannedRule;
-import org.ordeal.suite.policy.RuleCheck;
 import org.ordeal.suite.release.BuildGate.BaselineBuild;
 import org.ordeal.suite.release.ReleaseGate.BuildAnswer;
 import org.ordeal.suite.trial.BuildName;
@@ -90,6 +90,7 @@ public final class GateReport {
   private final List<BuildAnswer> answers;
   private final List<BuildName> leftOut;
   private final List<String> remarks;
+  private final List<String> missingTools;
   private final @Nullable LineCoverage coverage;
   private final List<SummaryRow> rows = new ArrayList<>();
   private final Supplier<List<SummaryRun>> runs = Suppliers.memoize(this::readRuns);
@@ -99,16 +100,15 @@ public final class GateReport {
       List<BuildAnswer> answers,
       List<BuildName> leftOut,
       List<String> remarks,
+      List<String> missingTools,
       @Nullable LineCoverage coverage) {
+    this.missingTools = missingTools;
     this.request = request;
     this.answers = answers;
     this.leftOut = leftOut;
     this.remarks = List.copyOf(remarks);
     this.coverage = coverage;
     answers.forEach(this::addRows);
-    if (isWhole()) {
-      request.policy().coverage().ifPresent(this::addCoverage);
-    }
   }
 
   static String rowName(String rule, String fault) {
@@ -116,12 +116,6 @@ public final class GateReport {
       return rule;
     }
     return rule + ": " + (fault.equals(Symptom.NO_FAULT) ? "without a fault" : fault);
-  }
-
-  /** Returns whether all rules were asked for, but for the nightly ones. */
-  private boolean isWhole() {
-    return request.policy().rules().stream()
-        .allMatch(rule -> rule.scope().nightly() || request.asked().contains(rule));
   }
 
   private void addRows(BuildAnswer answer) {
@@ -141,7 +135,7 @@ public final class GateReport {
       }
       own.forEach(
           row -> rows.add(new RowText(row, rule).summarize(rowName(id, row.fault()), scope)));
-      answer.checks().getOrDefault(name, List.of()).stream()
+      decision.checks().getOrDefault(name, List.of()).stream()
           .collect(groupingBy(RuleCheck::key, LinkedHashMap::new, Collectors.toList()))
           .forEach((key, checks) -> addChecks(id + ": " + key, scope, checks));
     }
@@ -159,15 +153,11 @@ public final class GateReport {
           "The seed %d gave two different histories, so no simulated trial can be trusted. Please report this run."
               .formatted(replay.id().seed()));
     }
-    if (!gate.tries(BuildRole.CANDIDATE).isEmpty()
-        && !Digests.identifies(gate.build.digest())
-        && decision.damaged().isEmpty()) {
+    for (RuleCheck check : decision.checks().getOrDefault(GateDecision.WHOLE_BUILD, List.of())) {
       addChecks(
-          "build",
-          "",
-          List.of(
-              new RuleCheck(
-                  "system", Standing.UNDECIDED, ReleaseGate.unidentified(gate.build.system()))));
+          check.key(),
+          check.key().equals(RuleChecks.COVERAGE) ? "changed lines" : "",
+          List.of(check));
     }
   }
 
@@ -216,26 +206,18 @@ public final class GateReport {
             List.of(Path.of(of.id().directory()))));
   }
 
-  /** Unmeasured coverage never meets a minimum. */
-  private void addCoverage(double minimum) {
-    Standing standing =
-        coverage != null && coverage.percent() >= minimum ? Standing.KEPT : Standing.UNDECIDED;
-    String found = coverage == null ? "Coverage " + COVERAGE_NEEDS : coverage.share();
-    addChecks(
-        "coverage",
-        "changed lines",
-        List.of(
-            new RuleCheck("coverage", standing, "%s. Required: %s %%.".formatted(found, minimum))));
-  }
-
   public List<SummaryRow> rows() {
     return List.copyOf(rows);
   }
 
   /** Returns whether the build may be released. */
   public boolean open() {
-    return answers.stream().allMatch(one -> one.decision().open())
-        && rows.stream().allMatch(row -> row.verdict() == Verdict.PASS);
+    return answers.stream().allMatch(one -> one.decision().open());
+  }
+
+  /** Returns whether the limit of time has left tries unmade. */
+  public boolean ranOutOfTime() {
+    return remarks.contains(ReleaseGate.OUT_OF_TIME);
   }
 
   private List<MissingTry> missing() {
@@ -252,7 +234,7 @@ public final class GateReport {
   }
 
   private String title() {
-    return request.policy().name() + (isWhole() ? "" : " (a part)");
+    return request.policy().name() + (request.isWhole() ? "" : " (a part)");
   }
 
   private List<String> untested() {
@@ -260,7 +242,7 @@ public final class GateReport {
     if (coverage == null && request.baseline() != null) {
       lines.add("the coverage of changed lines, which " + COVERAGE_NEEDS);
     }
-    if (!isWhole() && request.policy().coverage().isPresent()) {
+    if (!request.isWhole() && request.policy().coverage().isPresent()) {
       lines.add("the minimum of 'coverage', which applies to the whole policy");
     }
     return lines;
@@ -300,7 +282,7 @@ public final class GateReport {
             new SummarySection("Tools", SectionStyle.LIST, tools()));
     List<String> knossos =
         answers.stream()
-            .flatMap(one -> one.checks().values().stream())
+            .flatMap(one -> one.decision().checks().values().stream())
             .flatMap(List::stream)
             .filter(check -> check.key().equals(SecondOpinion.KEY))
             .map(RuleCheck::message)
@@ -379,8 +361,10 @@ public final class GateReport {
 
   private List<String> tools() {
     Stream<String> ofRuns = answers.stream().flatMap(one -> one.gate().tools().stream());
-    return Stream.concat(
-            askedRules().flatMap(rule -> rule.rule().scope().skippedRuntimes()), ofRuns)
+    return Streams.concat(
+            askedRules().flatMap(rule -> rule.rule().scope().skippedRuntimes()),
+            missingTools.stream(),
+            ofRuns)
         .distinct()
         .toList();
   }

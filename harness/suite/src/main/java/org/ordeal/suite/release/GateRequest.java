@@ -28,4 +28,9 @@ public record GateRequest(
    * @param onlyPlanned whether results that the policy does not specify are ignored, as in a matrix
    */
   public record ResultPlaces(List<Path> results, Path store, boolean onlyPlanned) {}
+
+  /** Returns whether all rules were asked for, but for the nightly ones. */
+  boolean isWhole() {
+    return policy.rules().stream().allMatch(rule -> rule.scope().nightly() || asked.contains(rule));
+  }
 }

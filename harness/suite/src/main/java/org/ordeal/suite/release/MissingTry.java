@@ -34,6 +34,7 @@ record MissingTry(BuildGate gate, TryRequest request) {
         switch (request.purpose()) {
           case POLICY -> "";
           case COMPARISON -> ofBaseline() ? "" : "again, ";
+          case SPARE_TIME -> "a further seed, ";
           case REPLAY -> "a seed again, ";
         };
     return "%s: %s%s%s"
@@ -41,14 +42,14 @@ record MissingTry(BuildGate gate, TryRequest request) {
   }
 
   /** Returns the rough minutes of some tries on a machine. */
-  static long minutes(List<MissingTry> tries, Testbed testbed) {
+  static double minutes(List<MissingTry> tries, Testbed testbed) {
     MachineCapacity capacity = testbed.capacity();
     double real = seconds(tries, Footprint.CLUSTER) / capacity.atOnce(Footprint.CLUSTER);
     double beside = real * capacity.simulatedBeside(capacity.atOnce(Footprint.CLUSTER));
     double simulated =
         Math.max(0, seconds(tries, Footprint.PROCESSOR) - beside)
             / capacity.atOnce(Footprint.PROCESSOR);
-    return (long) Math.ceil((real + simulated + seconds(tries, Footprint.MACHINE)) / 60);
+    return (real + simulated + seconds(tries, Footprint.MACHINE)) / 60;
   }
 
   private static double seconds(List<MissingTry> tries, Footprint footprint) {

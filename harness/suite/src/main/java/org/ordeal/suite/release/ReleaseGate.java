@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.ordeal.cluster.systems.Digests;
 import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GatePlan.BaselineSource;
-import org.ordeal.gate.Standing;
+import org.ordeal.gate.RuleCheck;
 import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryState;
@@ -41,7 +42,6 @@ import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.policy.PlanContext;
 import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.policy.PolicyRule;
-import org.ordeal.suite.policy.RuleCheck;
 import org.ordeal.suite.policy.Scope;
 import org.ordeal.suite.release.BuildGate.BaselineBuild;
 import org.ordeal.suite.trial.BuildName;
@@ -55,16 +55,25 @@ public final class ReleaseGate {
   /** The name in missing work where nothing tells the system. */
   private static final String ANY_SYSTEM = "SYSTEM";
 
+  static final String OUT_OF_TIME =
+      "The time did not suffice for the missing results. The same command continues.";
+
   private final GateRequest request;
   private final GateEnvironment environment;
   private final List<StoredTry> stored;
   private final List<SearchRegression> searched;
   private final RuleChecks checks;
+  private final SecondOpinion knossos;
 
   /** One for each system that the rules name. */
   private final List<BuildGate> builds = new ArrayList<>();
 
   private final List<String> remarks = new ArrayList<>();
+  private @Nullable TimeLimit limit;
+
+  /** By the directory of a try. */
+  private final Map<String, Boolean> changedCode = new HashMap<>();
+
   private Function<List<Path>, @Nullable LineCoverage> coverage = _ -> null;
 
   /**
@@ -80,6 +89,7 @@ public final class ReleaseGate {
   ReleaseGate(GateRequest request, GateEnvironment environment, SecondOpinion knossos) {
     this.request = request;
     this.environment = environment;
+    this.knossos = knossos;
     checks = new RuleChecks(request.policy(), knossos);
     baselineDirectory().ifPresent(this::requireOtherResults);
     List<Path> directories =
@@ -284,6 +294,11 @@ public final class ReleaseGate {
     coverage = ofResults;
   }
 
+  /** Sets the time that {@link #complete} may take, and spends on further seeds if it is left. */
+  public void limitTime(TimeLimit time) {
+    limit = time;
+  }
+
   /** Returns the decision on the tries so far. */
   public GateReport report() {
     return report(true);
@@ -291,7 +306,6 @@ public final class ReleaseGate {
 
   /** Leaves out the coverage, which takes seconds, unless the report is the last one. */
   GateReport report(boolean last) {
-    List<BuildAnswer> answers = builds.stream().map(this::answer).toList();
     List<Path> complete =
         builds.stream()
             .filter(one -> one.build.system().equals(request.system()))
@@ -310,8 +324,16 @@ public final class ReleaseGate {
                                     || (one.baseline != null
                                         && one.baseline.name().digest().equals(other.digest()))))
             .toList();
+    LineCoverage measured = last ? coverage.apply(complete) : null;
+    List<BuildAnswer> answers = new ArrayList<>();
+    for (BuildGate gate : builds) {
+      boolean covers = gate == builds.getLast() && request.isWhole();
+      List<RuleCheck> ofCoverage =
+          covers ? checks.ofCoverage(measured).stream().toList() : List.of();
+      answers.add(new BuildAnswer(gate, decide(gate, ofCoverage)));
+    }
     return new GateReport(
-        request, answers, leftOut, remarks, last ? coverage.apply(complete) : null);
+        request, answers, leftOut, remarks, knossos.whyMissing().stream().toList(), measured);
   }
 
   /** The simulated try of a search is complete whatever its verdict, so that is read too. */
@@ -322,12 +344,12 @@ public final class ReleaseGate {
                 != Verdict.UNKNOWN);
   }
 
-  /** The decision on one build, and the checks of its figures by rule. */
-  record BuildAnswer(BuildGate gate, GateDecision decision, Map<String, List<RuleCheck>> checks) {}
+  /** The decision on one build. */
+  record BuildAnswer(BuildGate gate, GateDecision decision) {}
 
-  private BuildAnswer answer(BuildGate gate) {
+  private GateDecision decide(BuildGate gate, List<RuleCheck> ofWholeBuild) {
     GateDecision decision = gate.decide();
-    return new BuildAnswer(gate, decision, checks.of(gate, decision, searched));
+    return decision.measured(checks.of(gate, decision, searched, ofWholeBuild));
   }
 
   /**
@@ -335,22 +357,33 @@ public final class ReleaseGate {
    * wanted.
    */
   List<MissingTry> missing(Persistence persistence) {
-    List<BuildAnswer> answers = builds.stream().map(this::answer).toList();
-    boolean all = persistence == Persistence.KEEP_GOING;
-    boolean exceeded =
-        answers.stream()
-            .flatMap(one -> one.checks.values().stream())
-            .flatMap(List::stream)
-            .anyMatch(check -> check.standing() == Standing.BROKEN);
-    if (exceeded && !all) {
-      return List.of();
+    List<MissingTry> missing = new ArrayList<>();
+    for (BuildGate gate : builds) {
+      GateDecision decision = decide(gate, List.of());
+      (persistence == Persistence.KEEP_GOING ? decision.requests() : decision.useful())
+          .forEach(wanted -> missing.add(new MissingTry(gate, wanted)));
     }
-    return answers.stream()
+    return missing;
+  }
+
+  /** Returns tries for the time that the plan leaves; none for a build that has failed. */
+  List<MissingTry> furtherSeeds() {
+    return builds.stream()
+        .filter(gate -> !decide(gate, List.of()).closedForGood())
         .flatMap(
-            one ->
-                (all ? one.decision.requests() : one.decision.useful())
-                    .stream().map(wanted -> new MissingTry(one.gate, wanted)))
+            gate ->
+                gate.furtherSeeds(this::runsChangedCode).stream()
+                    .map(wanted -> new MissingTry(gate, wanted)))
         .toList();
+  }
+
+  private boolean runsChangedCode(TryResult made) {
+    return changedCode.computeIfAbsent(
+        made.id().directory(),
+        directory -> {
+          LineCoverage lines = coverage.apply(List.of(Path.of(directory)));
+          return lines != null && lines.executed() > 0;
+        });
   }
 
   /** The way in which a gate goes on after a failure that closes it. */
@@ -388,6 +421,8 @@ public final class ReleaseGate {
       List<String> command,
       Consumer<GateReport> interim)
       throws InterruptedException {
-    new GateRun(this, testbed, command, interim).run(persistence, share);
+    if (!new GateRun(this, testbed, command, interim, limit).run(persistence, share)) {
+      remarks.add(OUT_OF_TIME);
+    }
   }
 }

@@ -31,6 +31,7 @@ import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.holds.HoldTrial;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.SpecFile;
@@ -40,6 +41,7 @@ import org.ordeal.reports.summary.SummaryRow.RowStatus;
 import org.ordeal.suite.policy.ControlRule;
 import org.ordeal.suite.policy.PlannedRule;
 import org.ordeal.suite.trial.ImageScenario;
+import org.ordeal.suite.trial.RequiredFault;
 import org.ordeal.verdict.evidence.Causes;
 
 /** Puts a decided row into words. For one use. */
@@ -117,6 +119,9 @@ final class RowText {
       // Its example says which setting permits the loss.
       permitted().map(one -> one.first().example()).limit(1).forEach(line::add);
     }
+    if (cutsOffBeforeKill() && !row.findings().isEmpty()) {
+      line.add("In this row, the master is cut off before it is killed.");
+    }
     List<String> details = new ArrayList<>(sentences.stream().skip(SHOWN).toList());
     symptoms.stream()
         .map(same -> same.getFirst().first().example())
@@ -136,6 +141,16 @@ final class RowText {
         advice(),
         details,
         tries.map(id -> Path.of(id.directory())).toList());
+  }
+
+  private boolean cutsOffBeforeKill() {
+    Servers cluster = rule == null ? null : rule.cluster();
+    return cluster != null
+        && row.fault().equals("kill")
+        && RequiredFault.parse("kill", true)
+                .round(RunSpec.of("durability").withCluster(cluster))
+                .size()
+            > 1;
   }
 
   private Stream<Finding> permitted() {
@@ -166,7 +181,7 @@ final class RowText {
     return permittedLosses() > 0
         ? "Lost %s of %s messages in %s, as the settings permit."
             .formatted(Figures.count(permittedLosses()), all, trials())
-        : "Kept: none of %s messages was lost in %s.".formatted(all, trials());
+        : "Kept: none of %s acknowledged messages was lost in %s.".formatted(all, trials());
   }
 
   private String trials() {

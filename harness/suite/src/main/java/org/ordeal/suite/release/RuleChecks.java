@@ -10,14 +10,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.gate.Confidence;
 import org.ordeal.gate.Finding;
 import org.ordeal.gate.Gate;
 import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GateDecision.DecidedRow;
+import org.ordeal.gate.RuleCheck;
 import org.ordeal.gate.Standing;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -32,7 +37,6 @@ import org.ordeal.suite.policy.GuaranteeRule;
 import org.ordeal.suite.policy.GuaranteeRule.KnossosUse;
 import org.ordeal.suite.policy.PlannedRule;
 import org.ordeal.suite.policy.Policy;
-import org.ordeal.suite.policy.RuleCheck;
 import org.ordeal.suite.policy.ScenarioRule;
 import org.ordeal.suite.policy.SearchRule;
 import org.ordeal.suite.trial.JudgedRun;
@@ -43,6 +47,7 @@ import org.ordeal.suite.trial.SearchScenario;
 final class RuleChecks {
 
   static final String NOTES = "notes";
+  static final String COVERAGE = "coverage";
 
   private final Policy policy;
   private final SecondOpinion knossos;
@@ -59,7 +64,10 @@ final class RuleChecks {
 
   /** Returns the results by the name of their rule. */
   Map<String, List<RuleCheck>> of(
-      BuildGate gate, GateDecision decision, List<SearchRegression> searched) {
+      BuildGate gate,
+      GateDecision decision,
+      List<SearchRegression> searched,
+      List<RuleCheck> ofWholeBuild) {
     Map<String, List<RuleCheck>> all = new LinkedHashMap<>();
     Map<String, List<DecidedRow>> rows =
         decision.rows().stream().collect(groupingBy(DecidedRow::rule));
@@ -97,7 +105,32 @@ final class RuleChecks {
             (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
       }
     }
+    List<RuleCheck> whole = new ArrayList<>();
+    if (!gate.tries(BuildRole.CANDIDATE).isEmpty()
+        && !Digests.identifies(gate.build.digest())
+        && decision.damaged().isEmpty()) {
+      whole.add(
+          new RuleCheck(
+              "build", Standing.UNDECIDED, ReleaseGate.unidentified(gate.build.system())));
+    }
+    whole.addAll(ofWholeBuild);
+    all.put(GateDecision.WHOLE_BUILD, whole);
     return all;
+  }
+
+  /** Applies the policy's minimum, if it has one. Unmeasured coverage never meets a minimum. */
+  Optional<RuleCheck> ofCoverage(@Nullable LineCoverage coverage) {
+    String found = coverage == null ? "Coverage " + GateReport.COVERAGE_NEEDS : coverage.share();
+    return policy
+        .coverage()
+        .map(
+            minimum ->
+                new RuleCheck(
+                    COVERAGE,
+                    coverage != null && coverage.percent() >= minimum
+                        ? Standing.KEPT
+                        : Standing.UNDECIDED,
+                    "%s. Required: %s %%.".formatted(found, minimum)));
   }
 
   private List<Note> unacceptedNotes(BuildGate gate, TryResult one) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -15,6 +16,7 @@ import org.ordeal.checks.knossos.KnossosMissingException;
 import org.ordeal.checks.knossos.ReducedLog;
 import org.ordeal.checks.linearizability.LinearizabilityCheck;
 import org.ordeal.cluster.systems.KnossosJars;
+import org.ordeal.gate.RuleCheck;
 import org.ordeal.gate.Standing;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
@@ -23,7 +25,6 @@ import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.suite.policy.GuaranteeRule.KnossosUse;
-import org.ordeal.suite.policy.RuleCheck;
 import org.ordeal.suite.trial.JudgedRun;
 import org.ordeal.suite.trial.JudgedRuns;
 
@@ -46,6 +47,7 @@ final class SecondOpinion {
   private final Supplier<LogEngine> loader;
   private final Map<List<Object>, RuleCheck> opinions = new HashMap<>();
   private @Nullable LogEngine engine;
+  private @Nullable String whyMissing;
 
   /** Creates a comparison. The loader throws {@link EnvironmentException} if it cannot fetch. */
   SecondOpinion(Supplier<LogEngine> loader) {
@@ -56,6 +58,11 @@ final class SecondOpinion {
   static LogEngine knossos() {
     Knossos knossos = Knossos.load(KnossosJars.classPath(_ -> {}));
     return history -> knossos.check(history, "log", null, BUDGET);
+  }
+
+  /** Returns why Knossos could not be fetched; empty unless that was tried in vain. */
+  Optional<String> whyMissing() {
+    return Optional.ofNullable(whyMissing);
   }
 
   /** Returns the result for one run. */
@@ -79,11 +86,11 @@ final class SecondOpinion {
           own,
           engine.check(own.verdict() == Verdict.FAIL ? BlamedPart.of(reduced, BUDGET) : reduced));
     } catch (EnvironmentException offline) {
+      whyMissing = "Knossos could not be fetched: " + offline.getMessage();
       return new RuleCheck(
           KEY,
           use == KnossosUse.REQUIRED ? Standing.UNDECIDED : Standing.SKIPPED,
-          "Knossos did not run, so only Ordeal's engine checked linearizability: "
-              + offline.getMessage());
+          "Knossos did not run, so only Ordeal's engine checked linearizability.");
     } catch (KnossosMissingException | IOException | HistoryFormatException broken) {
       return new RuleCheck(
           KEY, Standing.UNDECIDED, "Knossos could not run: " + broken.getMessage());

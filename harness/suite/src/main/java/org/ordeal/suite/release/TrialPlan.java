@@ -27,6 +27,8 @@ import org.ordeal.gate.GatePlan;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.Quota;
 import org.ordeal.gate.TrialKind;
+import org.ordeal.gate.TrialKind.Repetition;
+import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
@@ -131,6 +133,22 @@ final class TrialPlan {
 
   boolean isAsked(PlannedRule rule) {
     return asked.contains(rule.rule());
+  }
+
+  /** Returns the ids of the simulated runs with faults that the asked rules have designed. */
+  List<String> simulatedFaults() {
+    return rules.values().stream()
+        .filter(this::isAsked)
+        .flatMap(PlannedRule::scenarios)
+        .filter(
+            scenario ->
+                scenario instanceof RunScenario run
+                    && run.repetition() == Repetition.EXACT
+                    && run.origin() != RunOrigin.GIVEN
+                    && !RunScenario.wholeRun(run.spec()).equals(HoldTrial.NAME))
+        .map(Scenario::id)
+        .distinct()
+        .toList();
   }
 
   Optional<Scenario> find(String id) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.systems.CodePlace;
+import org.ordeal.cluster.systems.JavaBuild;
 import org.ordeal.explore.walk.StoreWalk;
 import org.ordeal.explore.walk.WalkStep;
 import org.ordeal.explore.walk.WalkStep.WalkAction;
@@ -414,5 +416,17 @@ class TrialSpaceTest {
     assertThatThrownBy(() -> new TrialSpace(APACHE, SETTINGS, CodeChanges.NONE, limits).draw(1, 0))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("listenPort=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"container, 0", "example, 0", "broker, 1"})
+  void shouldTakeOnlyCodeThatTrialsRunForAChange(String folder, int classes) throws IOException {
+    Path build = directory.resolve("dist");
+    Path file = build.resolve("org/apache/rocketmq/%s/Added.class".formatted(folder));
+    Files.createDirectories(file.resolveSibling(""));
+    Files.createFile(file);
+    var system = new JavaBuild("fork", "1", true, List.of(build.toString()), Map.of()).system();
+
+    assertThat(BuildClasses.of(system).names()).hasSize(classes);
   }
 }

@@ -3,6 +3,7 @@ package org.ordeal.suite.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -10,18 +11,25 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.LossPlace;
 import org.ordeal.gate.Symptom;
@@ -43,7 +51,6 @@ import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.suite.Lines;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.ledger.ResultScan;
@@ -63,6 +70,12 @@ class LedgerTest {
   private final List<Long> seeds = new CopyOnWriteArrayList<>();
   private final List<RunPlan> plans = new CopyOnWriteArrayList<>();
   private Consumer<Path> beforeSeal = _ -> {};
+  private final List<String> printed = new CopyOnWriteArrayList<>();
+
+  /** The time of a call, on a clock on which each try takes {@link #TRY_TIME}. */
+  private @Nullable Duration time;
+
+  private static final Duration TRY_TIME = Duration.ofMinutes(10);
 
   private static GateSetup setup() {
     return GateSetup.rule("name: two, runs: 2").testing("reference");
@@ -73,7 +86,7 @@ class LedgerTest {
       throws InterruptedException {
     seeds.clear();
     Testbed testbed =
-        new Testbed(new Lines(), interruption) {
+        new Testbed(printed::add, interruption) {
           @Override
           public RunOutcome execute(RunPlan plan, Invocation invocation, Progress listener) {
             Path source = runs[Math.min(seeds.size(), runs.length - 1)];
@@ -87,13 +100,17 @@ class LedgerTest {
           }
         };
     ReleaseGate gate = setup.gate(store);
+    if (time != null) {
+      InstantSource clock = () -> Instant.EPOCH.plus(TRY_TIME.multipliedBy(seeds.size()));
+      gate.limitTime(new TimeLimit(clock, Instant.EPOCH.plus(time)));
+    }
     gate.complete(Persistence.KEEP_GOING, new Shard(1, 1), testbed, List.of(), _ -> {});
     return gate.report();
   }
 
   private RunOutcome sealedCopy(Path source, RunSpec spec, Path store) throws IOException {
     RunDirectory run = RunDirectory.create(store, "durability");
-    List<String> files = List.of("run.json", "evidence.json", "history.jsonl.gz");
+    List<String> files = List.of("run.json", "evidence.json", "history.jsonl");
     Files.copy(source.resolve("history.jsonl.gz"), run.file("history.jsonl.gz"));
     RunDirectory stored = new RunDirectory(source);
     String digest = spec.system().equals("reference") ? "aa11" : "bb22";
@@ -104,6 +121,9 @@ class LedgerTest {
     Documents.write(run.file("evidence.json"), stored.evidence().orElseThrow());
     beforeSeal.accept(run.path());
     Results results = JudgedRun.of(run.path()).results();
+    if (spec.cluster().simulated()) {
+      Documents.write(run.file("results.json"), results);
+    }
     var _ = Seal.write(run.path(), results.verdict(), List.of(), files);
     return new RunOutcome(run, results, ExitCode.of(results.verdict()));
   }
@@ -412,5 +432,63 @@ class LedgerTest {
             .formatted(Documents.text(lost), answer));
 
     assertThat(complete(setup, scratch, SOUND).open()).isEqualTo(open);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PT1S", "PT10M"})
+  void shouldStayClosedIfItsTimeEndsAndContinueAtTheNextCall(Duration limit) throws Exception {
+    time = limit;
+
+    GateReport first = complete(setup(), scratch, SOUND);
+
+    assertThat(first.summary(_ -> "").verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(first.ranOutOfTime()).isTrue();
+    assertThat(first.json().lacking()).hasSize(1);
+    GateReport second = complete(setup(), scratch, SOUND);
+    assertThat(second.open()).isTrue();
+    assertThat(second.ranOutOfTime()).isFalse();
+  }
+
+  private static GateSetup simulated() {
+    return GateSetup.rule("runtime: simulation").testing("reference");
+  }
+
+  @Test
+  void shouldSpendTheTimeThatIsLeftOnFurtherSeedsUntilOneFails() throws Exception {
+    time = TRY_TIME.multipliedBy(4);
+    assertThat(complete(simulated(), scratch, SOUND).open()).isTrue();
+    assertThat(Set.copyOf(seeds)).as("one seed twice").hasSize(3);
+
+    assertThat(complete(simulated(), scratch, LOSING).open()).isFalse();
+    assertThat(seeds).hasSize(1);
+    assertThat(printed).anyMatch(line -> line.startsWith("  failure in line-1: "));
+  }
+
+  /** The first call has time for one try, and the second gives its seed another history. */
+  @ParameterizedTest
+  @CsvSource({"harness, false", "a later release, true"})
+  void shouldExpectEqualHistoriesOnlyOfOneReleaseOfOrdeal(String harness, boolean open)
+      throws Exception {
+    time = Duration.ofSeconds(1);
+    complete(simulated(), scratch, SOUND);
+    time = null;
+    GateSetup later = simulated();
+    later.harness = harness;
+    beforeSeal = LedgerTest::indentHistory;
+
+    assertThat(complete(later, scratch, SOUND).open()).isEqualTo(open);
+    assertThat(later.decide(scratch).open()).isEqualTo(open);
+  }
+
+  private static void indentHistory(Path run) {
+    Path file = run.resolve("history.jsonl.gz");
+    try (var in = new GZIPInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
+        var out = new GZIPOutputStream(Files.newOutputStream(file))) {
+      out.write(in.read());
+      out.write(' ');
+      in.transferTo(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -266,16 +266,16 @@ class PlanningTest {
   }
 
   @Test
-  void shouldSayThatABaselineLetsItsLossesPassAndCostsTimeAtFirst() {
+  void shouldSayThatABaselineLetsItsLossesPassAndCostsTime() {
     GateSetup setup = GateSetup.rule("faults: [kill]").testing(APACHE);
     setup.digests = system -> system.equals(APACHE) ? "aa11" : "bb22";
     assertThat(setup.gate(store).preview(new Lines().testbed()))
-        .noneMatch(line -> line.contains("gate open") || line.contains("no stored results"));
+        .noneMatch(line -> line.contains("gate open") || line.contains("of the baseline"));
 
     setup.baseline = "rocketmq:5.5.0";
 
     assertThat(String.join("\n", setup.gate(store).preview(new Lines().testbed())))
-        .contains("a loss that it has too leaves the gate open", "no stored results yet");
+        .contains("a loss that it has too leaves the gate open", "a try of the baseline");
   }
 
   @Test
@@ -369,5 +369,22 @@ class PlanningTest {
 
       assertThat(faults.get(true)).isNotEmpty().doesNotContainAnyElementsOf(faults.get(false));
     }
+  }
+
+  @Test
+  void shouldPreviewEachOfSeveralRulesInOneLineWhoseMinutesAddUp() {
+    String policy =
+        "guarantees: [{name: a, faults: [any-crash]}, {name: b, faults: [pause], acknowledged: 9000}]";
+
+    List<String> lines =
+        simulating(GateSetup.of(policy)).testing(APACHE).gate(store).preview(new Lines().testbed());
+
+    List<String> rules = lines.stream().filter(line -> line.contains(" simulated ")).toList();
+    assertThat(rules).hasSize(2).last().asString().contains("9,000 messages");
+    assertThat(lines).hasSizeLessThan(9);
+    double sum =
+        rules.stream().mapToDouble(line -> Double.parseDouble(line.split(" +", -1)[1])).sum();
+    assertThat(Double.parseDouble(lines.getLast().replaceFirst(".*about (\\d+) min.*", "$1")))
+        .isBetween(sum - 0.1, sum + 1.1);
   }
 }

@@ -1,6 +1,4 @@
-package org.ordeal.suite.policy;
-
-import org.ordeal.gate.Standing;
+package org.ordeal.gate;
 
 /**
  * The result of a key that limits a figure, such as {@code unavailability}.
