@@ -3,14 +3,12 @@ package org.ordeal.suite.events;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.Maps;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.ordeal.findings.KnownDefects;
-import org.ordeal.model.configuration.Configuration;
+import org.ordeal.findings.Advice;
+import org.ordeal.findings.LossForecast;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.Topology;
@@ -19,6 +17,7 @@ import org.ordeal.model.run.RunSpec.Rollout;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.suite.Testbed;
+import org.ordeal.verdict.guarantee.FaultImpact;
 
 /**
  * A change of settings against the harm that a test saw. It has the settings that the table of
@@ -26,76 +25,38 @@ import org.ordeal.suite.Testbed;
  * the test met. It never adds a broker or a controller. Immutable.
  *
  * @param settings as lines of a property file; empty where no setting helps
+ * @param beyondSettings sentences on the release or the topology that prevents the other losses
  */
-public record Fix(Map<String, String> settings) {
+public record Fix(Map<String, String> settings, List<String> beyondSettings) {
 
   /** The key of the only setting that slaves do not share with their master. */
-  public static final String ROLE = "brokerRole";
+  public static final String ROLE = Advice.ROLE;
 
-  private static final String FLUSH = "flushDiskType";
+  private static final String FLUSH = Advice.FLUSH;
 
   public Fix {
     settings = Map.copyOf(settings);
+    beyondSettings = List.copyOf(beyondSettings);
+  }
+
+  public Fix(Map<String, String> settings) {
+    this(settings, List.of());
   }
 
   /** Returns the change for the results of a cluster. */
   public static Fix of(RunSpec cluster, List<EventResult> results) {
-    Set<TestEvent> unsafe = new HashSet<>();
-    results.stream().filter(EventResult::unsafe).forEach(result -> unsafe.add(result.event()));
+    List<FaultImpact> unsafe =
+        results.stream()
+            .filter(EventResult::unsafe)
+            .map(result -> result.event().impact(result.event().plan(cluster)))
+            .toList();
     RunPlan plan = Testbed.plan(cluster);
-    List<Map<String, String>> steps = steps(plan);
-    long best = join(steps).guaranteed(cluster, unsafe);
-    for (Map<String, String> step : List.copyOf(steps)) {
-      List<Map<String, String>> fewer = steps.stream().filter(s -> !s.equals(step)).toList();
-      steps = join(fewer).guaranteed(cluster, unsafe) == best ? fewer : steps;
-    }
-    Map<String, String> settings = new TreeMap<>(join(steps).settings);
+    LossForecast now = new LossForecast(plan.traits(), plan.configuration());
+    Advice advice = Advice.of(now, plan.spec().nodes(), unsafe);
+    Map<String, String> settings = new TreeMap<>(advice.settings());
     results.forEach(result -> settings.putAll(result.remedy()));
-    settings.entrySet().removeIf(one -> has(plan.configuration(), one.getKey(), one.getValue()));
-    return new Fix(settings);
-  }
-
-  /** Returns the changes that may strengthen a guarantee, the dearest first. */
-  private static List<Map<String, String>> steps(RunPlan plan) {
-    Configuration now = plan.configuration();
-    List<Map<String, String>> steps = new ArrayList<>();
-    Configuration synced = new Configuration(now.topology(), Flush.SYNC, now.properties());
-    if (!now.sync()
-        && KnownDefects.of(plan.traits(), synced).stream()
-            .noneMatch(defect -> defect.id().equals("dledger-unsynced"))) {
-      steps.add(Map.of(FLUSH, Flush.SYNC.property()));
-    }
-    if (plan.spec().nodes() > 1) {
-      boolean async = now.topology() == Topology.ASYNC_MASTER;
-      Map<String, String> copies =
-          new TreeMap<>((async ? Topology.SYNC_MASTER : now.topology()).hardened());
-      if (plan.traits().release().startsWith("4.")) {
-        copies.clear(); // 4.x has no such keys: its SYNC_MASTER always waits for a slave.
-      }
-      copies.putAll(async ? Map.of(ROLE, "SYNC_MASTER") : Map.of());
-      copies.entrySet().removeIf(one -> has(now, one.getKey(), one.getValue()));
-      steps.add(copies);
-    }
-    List.of(Configuration.UNCLEAN_ELECTION, "transientStorePoolEnable").stream()
-        .filter(now::on)
-        .forEach(key -> steps.add(Map.of(key, "false")));
-    return steps;
-  }
-
-  /** Returns whether a configuration has a value already, or a larger number. */
-  private static boolean has(Configuration now, String key, String value) {
-    return value.equals(now.properties().get(key))
-        || (value.matches("\\d{1,2}") && now.number(key, 0) > Integer.parseInt(value));
-  }
-
-  private static Fix join(List<Map<String, String>> steps) {
-    Map<String, String> all = new TreeMap<>();
-    steps.forEach(all::putAll);
-    return new Fix(all);
-  }
-
-  private long guaranteed(RunSpec cluster, Set<TestEvent> events) {
-    return events.stream().filter(event -> event.plan(apply(cluster)).guarantee().keeps()).count();
+    settings.entrySet().removeIf(line -> Advice.has(plan.configuration(), line));
+    return new Fix(settings, advice.beyondSettings());
   }
 
   /** Returns a run with the change, on both sides of its rollout. */

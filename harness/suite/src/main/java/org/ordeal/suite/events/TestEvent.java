@@ -136,14 +136,17 @@ public record TestEvent(@JsonValue String name, String title, long millis)
 
   /** Returns the known defects by which the cluster of a plan may lose messages in this event. */
   List<DefectMatch> risks(RunPlan plan) {
-    FaultImpact impact =
-        equals(ACKS) || equals(SPEED)
-            ? FaultImpact.NONE
-            : Guarantees.worstImpact(
-                plan.configuration(), plan.schedule(), RunPlan.groups(plan.spec()));
-    return KnownDefects.losing(plan.traits(), plan.configuration(), impact).stream()
+    return KnownDefects.losing(plan.traits(), plan.configuration(), impact(plan)).stream()
         .map(KnownDefect::known)
         .toList();
+  }
+
+  /** Returns the gravest effect of this event on a group of a plan. */
+  FaultImpact impact(RunPlan plan) {
+    return equals(ACKS) || equals(SPEED)
+        ? FaultImpact.NONE
+        : Guarantees.worstImpact(
+            plan.configuration(), plan.schedule(), RunPlan.groups(plan.spec()));
   }
 
   /**

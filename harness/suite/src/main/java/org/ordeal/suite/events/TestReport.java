@@ -118,11 +118,16 @@ public record TestReport(
           || before.program().values().stream().anyMatch(one -> !one.mistakes().isEmpty())) {
         return List.of();
       }
-      return List.of(
-          fix.settings().isEmpty()
-              ? "No setting is known that makes one of these lines better."
-              : "To keep more: %s.  Try it: %s"
-                  .formatted(fix.describe(), subject.command.replaceFirst(" -- |$", " --fix$0")));
+      List<String> advice = new ArrayList<>();
+      if (!fix.settings().isEmpty()) {
+        advice.add(
+            "To keep more: %s.  Try it: %s"
+                .formatted(fix.describe(), subject.command.replaceFirst(" -- |$", " --fix$0")));
+      }
+      advice.addAll(fix.beyondSettings());
+      return advice.isEmpty()
+          ? List.of("No setting is known that makes one of these lines better.")
+          : advice;
     }
     List<String> better = new ArrayList<>();
     List<String> left = new ArrayList<>();

@@ -287,6 +287,17 @@ class EventsTest {
         .withCluster(Servers.of(topology, Flush.ASYNC));
   }
 
+  @Test
+  void shouldBeginTheHeadlineOfAnInterruptedTestWithThat() {
+    EventResult kept = result(TestEvent.KILL, Verdict.PASS, 0, true);
+    EventResult left =
+        EventResult.open(TestEvent.DISK, EventStatus.NOT_TRIED, EventSuite.INTERRUPTED, "");
+
+    assertThat(report(false, kept, left).headline())
+        .startsWith("The test was interrupted after 1 of 2 events.");
+    assertThat(report(false, kept).headline()).doesNotContain("interrupted");
+  }
+
   private static TestReport report(boolean broken, EventResult... results) {
     return new TestReport(
         new TestedCluster("<title>", "ordeal test", broken, List.of("A caveat.")),
