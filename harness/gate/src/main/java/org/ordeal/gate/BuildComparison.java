@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.GatePlan.BaselineSource;
-import org.ordeal.gate.Pair.Difference;
+import org.ordeal.gate.Pair.PairResult;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryRequest.Purpose;
@@ -78,7 +78,8 @@ public final class BuildComparison {
     earlier = samplesOfBaseline(kind.id());
   }
 
-  static Comparison inGate(Builds builds, TrialKind kind, Symptom symptom, RuleEvidence rule) {
+  static SymptomComparison inGate(
+      Builds builds, TrialKind kind, Symptom symptom, RuleEvidence rule) {
     return new BuildComparison(builds, kind, symptom, rule, LEVEL).compare();
   }
 
@@ -87,7 +88,7 @@ public final class BuildComparison {
    *
    * @param trial its number in the search, from 0
    */
-  public static Comparison inSearch(
+  public static SymptomComparison inSearch(
       TrialKind kind,
       Symptom symptom,
       List<TryResult> candidate,
@@ -102,10 +103,10 @@ public final class BuildComparison {
     return new BuildComparison(builds, kind, symptom, RuleEvidence.NONE, level).compare();
   }
 
-  private Comparison compare() {
+  private SymptomComparison compare() {
     Optional<SameInput> proof = sameInputs().filter(SameInput::isRegression).findFirst();
     if (proof.isPresent()) {
-      return new Comparison(
+      return new SymptomComparison(
           Attribution.ON_SAME_INPUT, proof.get().candidate(), proof.get().baseline(), List.of());
     }
     return kind.repetition() == Repetition.EXACT && builds.source == BaselineSource.RUNNABLE
@@ -118,7 +119,7 @@ public final class BuildComparison {
    * leaves it unexplained, batches of further pairs follow while the candidate's lead is at least
    * the number of the batch.
    */
-  private Comparison byPairs() {
+  private SymptomComparison byPairs() {
     List<Pair> pairs =
         builds.candidate.bySeed(kind.id(), symptom).stream()
             .map(made -> new Pair(symptom, made, builds.baseline.partnerOf(made)))
@@ -127,7 +128,7 @@ public final class BuildComparison {
     if (pairs.isEmpty()) {
       return answer(Attribution.INHERITED);
     }
-    if (pairs.getFirst().difference() == Difference.PENDING) {
+    if (pairs.getFirst().result() == PairResult.PENDING) {
       return asking(partners(pairs));
     }
     if (failsSignTest(pairs)) {
@@ -142,11 +143,11 @@ public final class BuildComparison {
       if (!partners(made).isEmpty()) {
         return asking(partners(made));
       }
-      if (count(made, Difference.WORSE) - count(made, Difference.BETTER) <= batch) {
+      if (count(made, PairResult.WORSE) - count(made, PairResult.BETTER) <= batch) {
         break;
       }
     }
-    boolean untested = 2 * count(pairs, Difference.UNTESTED) > pairs.size() && !isInherited();
+    boolean untested = 2 * count(pairs, PairResult.UNTESTED) > pairs.size() && !isInherited();
     return untested || !partners(pairs).isEmpty() ? asking(partners(pairs)) : unconfirmed();
   }
 
@@ -155,12 +156,12 @@ public final class BuildComparison {
     int worse = 0;
     int differing = 0;
     for (Pair pair : pairs) {
-      Difference difference = pair.difference();
-      if (difference == Difference.PENDING) {
+      PairResult result = pair.result();
+      if (result == PairResult.PENDING) {
         break;
       }
-      worse += difference == Difference.WORSE ? 1 : 0;
-      differing += difference == Difference.WORSE || difference == Difference.BETTER ? 1 : 0;
+      worse += result == PairResult.WORSE ? 1 : 0;
+      differing += result == PairResult.WORSE || result == PairResult.BETTER ? 1 : 0;
       if (BinomialDistribution.of(differing, 0.5).survivalProbability(worse - 1) < level) {
         return true;
       }
@@ -170,7 +171,7 @@ public final class BuildComparison {
 
   /** Asks for the baseline's halves. Seeds without the symptom matter after two worse pairs. */
   private List<TryRequest> partners(List<Pair> pairs) {
-    boolean all = count(pairs, Difference.WORSE) > 1;
+    boolean all = count(pairs, PairResult.WORSE) > 1;
     return pairs.stream()
         .filter(pair -> pair.baseline() == null && (all || pair.hasSymptom()))
         .map(pair -> partner(pair.candidate()))
@@ -186,8 +187,8 @@ public final class BuildComparison {
         Purpose.COMPARISON);
   }
 
-  private static long count(List<Pair> pairs, Difference difference) {
-    return pairs.stream().filter(pair -> pair.difference() == difference).count();
+  private static long count(List<Pair> pairs, PairResult result) {
+    return pairs.stream().filter(pair -> pair.result() == result).count();
   }
 
   /**
@@ -195,7 +196,7 @@ public final class BuildComparison {
    * candidate has shown it a fixed number of times. Older tries of a baseline may be of a quieter
    * machine, so only those after the candidate's first try can show a regression.
    */
-  private Comparison byTurns() {
+  private SymptomComparison byTurns() {
     Instant since =
         builds.source == BaselineSource.RUNNABLE ? own.getFirst().id().start() : Instant.MIN;
     List<TryResult> beside =
@@ -230,7 +231,7 @@ public final class BuildComparison {
   }
 
   /** Decides a symptom that further tries have not confirmed. No loss is passed over. */
-  private Comparison unconfirmed() {
+  private SymptomComparison unconfirmed() {
     if (isInherited()) {
       return answer(Attribution.INHERITED);
     }
@@ -294,7 +295,7 @@ public final class BuildComparison {
         .toList();
   }
 
-  private Comparison oneMore(BuildRole role) {
+  private SymptomComparison oneMore(BuildRole role) {
     return asking(request(role, kind.id(), 1));
   }
 
@@ -310,18 +311,18 @@ public final class BuildComparison {
     return possible ? tries.request(ofKind, count, Purpose.COMPARISON) : List.of();
   }
 
-  private Comparison regression() {
+  private SymptomComparison regression() {
     boolean shared = 2 * Samples.of(earlier, symptom).hits() > Samples.of(own, symptom).hits();
     return answer(shared ? Attribution.LARGER : Attribution.REGRESSION);
   }
 
-  private Comparison asking(List<TryRequest> next) {
-    return new Comparison(
+  private SymptomComparison asking(List<TryRequest> next) {
+    return new SymptomComparison(
         Attribution.NEEDS_TRIALS, Samples.of(own, symptom), Samples.of(earlier, symptom), next);
   }
 
-  private Comparison answer(Attribution attribution) {
-    return new Comparison(
+  private SymptomComparison answer(Attribution attribution) {
+    return new SymptomComparison(
         attribution, Samples.of(own, symptom), Samples.of(earlier, symptom), List.of());
   }
 }

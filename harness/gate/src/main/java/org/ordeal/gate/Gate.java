@@ -35,9 +35,6 @@ public final class Gate {
   /** Simulated kinds of which one seed runs twice. */
   private static final int REPLAYED_KINDS = 2;
 
-  /** A symptom in the tries of one kind. */
-  private record KindSymptom(String kind, Symptom symptom) {}
-
   private final GatePlan plan;
   private final BuildTries candidate;
   private final BuildTries baseline;
@@ -48,7 +45,7 @@ public final class Gate {
   /** A symptom in the tries of one kind, as one rule compares it. */
   private record RuleSymptom(String rule, KindSymptom shown) {}
 
-  private final Map<RuleSymptom, Comparison> comparisons = new HashMap<>();
+  private final Map<RuleSymptom, SymptomComparison> comparisons = new HashMap<>();
 
   /** The missing tries by rule, in the order of the plan. */
   private final Map<String, List<TryRequest>> missing = new LinkedHashMap<>();
@@ -76,19 +73,20 @@ public final class Gate {
   }
 
   private boolean counts(KindSymptom shown) {
-    return switch (shown.symptom.harm()) {
+    return switch (shown.symptom().harm()) {
       case PLAIN_LOSS, VIOLATION, GAP -> true;
       case PERMITTED_LOSS, RISK ->
           plan.demands().stream()
-              .filter(demand -> demand.keepsMessages() && demand.kinds().contains(shown.kind))
+              .filter(demand -> demand.keepsMessages() && demand.kinds().contains(shown.kind()))
               .anyMatch(
-                  demand -> owns(demand, shown) || shown.symptom.fault().equals(Symptom.NO_FAULT));
+                  demand ->
+                      owns(demand, shown) || shown.symptom().fault().equals(Symptom.NO_FAULT));
       case BEHAVIOUR -> plan.baseline() != BaselineSource.NONE;
     };
   }
 
   private static boolean owns(Demand demand, KindSymptom shown) {
-    return demand.kinds().contains(shown.kind) && demand.fault().equals(shown.symptom.fault());
+    return demand.kinds().contains(shown.kind()) && demand.fault().equals(shown.symptom().fault());
   }
 
   private GateDecision decide() {
@@ -134,10 +132,10 @@ public final class Gate {
 
   /** Leaves out a request for a try that an earlier request makes for another purpose. */
   private static List<TryRequest> distinct(List<TryRequest> requests) {
-    record TryKey(BuildRole build, String kind, int number) {}
-    Set<TryKey> seen = new HashSet<>();
+    record RequestKey(BuildRole build, String kind, int number) {}
+    Set<RequestKey> seen = new HashSet<>();
     return requests.stream()
-        .filter(wanted -> seen.add(new TryKey(wanted.build(), wanted.kind(), wanted.number())))
+        .filter(wanted -> seen.add(new RequestKey(wanted.build(), wanted.kind(), wanted.number())))
         .toList();
   }
 
@@ -155,7 +153,7 @@ public final class Gate {
         .filter(
             shown ->
                 demand.keepsMessages()
-                    || !Set.of(Harm.PERMITTED_LOSS, Harm.RISK).contains(shown.symptom.harm()));
+                    || !Set.of(Harm.PERMITTED_LOSS, Harm.RISK).contains(shown.symptom().harm()));
   }
 
   /** Compares the symptoms of a row that the policy does not accept, and asks for their tries. */
@@ -166,13 +164,15 @@ public final class Gate {
     Builds builds = new Builds(candidate, baseline, plan.baseline());
     for (KindSymptom shown : symptomsOf(demand).toList()) {
       // Damaged evidence closes the gate, whatever the baseline does.
-      boolean trusted = Samples.of(candidate.of(shown.kind), shown.symptom).hits() > 0;
-      if (trusted && !plan.accepts(demand.rule(), shown.symptom)) {
-        Comparison comparison =
+      boolean trusted = Samples.of(candidate.of(shown.kind()), shown.symptom()).hits() > 0;
+      if (trusted && !plan.accepts(demand.rule(), shown.symptom())) {
+        SymptomComparison comparison =
             BuildComparison.inGate(
-                builds, plan.kind(shown.kind), shown.symptom, evidence(demand.rule(), shown));
+                builds, plan.kind(shown.kind()), shown.symptom(), evidence(demand.rule(), shown));
         comparisons.put(new RuleSymptom(demand.rule(), shown), comparison);
-        missingOf(demand).addAll(comparison.next());
+        if (!plan.newLosses().contains(shown)) {
+          missingOf(demand).addAll(comparison.next());
+        }
       }
     }
   }
@@ -182,12 +182,12 @@ public final class Gate {
    * the rule's. Runs whose faults are no rows, such as drawn trials, have settings of their own.
    */
   private RuleEvidence evidence(String rule, KindSymptom shown) {
-    if (shown.symptom.fault().equals(Symptom.ANY_FAULT)) {
+    if (shown.symptom().fault().equals(Symptom.ANY_FAULT)) {
       return RuleEvidence.NONE;
     }
     List<Demand> rows = plan.demands().stream().filter(row -> row.rule().equals(rule)).toList();
     Set<String> kinds = rows.stream().flatMap(row -> row.kinds().stream()).collect(toSet());
-    kinds.remove(shown.kind);
+    kinds.remove(shown.kind());
     Set<String> faults =
         Stream.concat(rows.stream().map(Demand::fault), Stream.of(Symptom.ANY_FAULT))
             .collect(toSet());
@@ -216,13 +216,13 @@ public final class Gate {
       if (plan.demands().stream().noneMatch(demand -> owns(demand, shown))) {
         String rule =
             plan.demands().stream()
-                .filter(demand -> demand.kinds().contains(shown.kind))
+                .filter(demand -> demand.kinds().contains(shown.kind()))
                 .map(Demand::rule)
                 .findFirst()
                 .orElse(OTHER_RESULTS);
         kinds
-            .computeIfAbsent(List.of(rule, shown.symptom.fault()), _ -> new HashSet<>())
-            .add(shown.kind);
+            .computeIfAbsent(List.of(rule, shown.symptom().fault()), _ -> new HashSet<>())
+            .add(shown.kind());
       }
     }
     return kinds.entrySet().stream()
@@ -275,7 +275,7 @@ public final class Gate {
   private Finding finding(Demand demand, KindSymptom shown) {
     TryResult witness = Objects.requireNonNull(witnesses.get(shown));
     String rule = demand.rule();
-    Symptom symptom = shown.symptom;
+    Symptom symptom = shown.symptom();
     Occurrence first =
         witness.occurrences().stream()
             .filter(one -> one.symptom().equals(symptom))
@@ -288,18 +288,20 @@ public final class Gate {
                 Comparator.comparing((Acceptance one) -> one.covers(symptom))
                     .thenComparing(Acceptance::until))
             .orElse(null);
-    Comparison comparison = comparisons.get(new RuleSymptom(rule, shown));
+    SymptomComparison comparison = comparisons.get(new RuleSymptom(rule, shown));
     if (comparison == null) {
       Standing closing = symptom.harm().breaks() ? Standing.BROKEN : Standing.UNDECIDED;
       Standing standing = plan.accepts(rule, symptom) ? Standing.ACCEPTED : closing;
-      Samples own = Samples.of(candidate.of(shown.kind), symptom);
+      Samples own = Samples.of(candidate.of(shown.kind()), symptom);
       return new Finding(first, witness.id(), own, Samples.NONE, null, acceptance, standing);
     }
-    // Any try of the rule may yet show that the baseline loses alike, and a failure must be final.
-    Attribution attribution =
-        comparison.attribution() == Attribution.NEW_LOSS && !missingOf(demand).isEmpty()
-            ? Attribution.NEEDS_TRIALS
-            : comparison.attribution();
+    Attribution attribution = comparison.attribution();
+    if (plan.newLosses().contains(shown)) {
+      attribution = Attribution.NEW_LOSS;
+    } else if (attribution == Attribution.NEW_LOSS && !missingOf(demand).isEmpty()) {
+      // Any try of the rule may yet show that the baseline loses alike.
+      attribution = Attribution.NEEDS_TRIALS;
+    }
     Standing standing =
         switch (attribution) {
           case REGRESSION, LARGER, ON_SAME_INPUT, NEW_LOSS -> Standing.BROKEN;

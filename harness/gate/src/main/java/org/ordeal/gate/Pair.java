@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 record Pair(Symptom symptom, TryResult candidate, @Nullable TryResult baseline) {
 
   /** The candidate's try, measured by the baseline's. */
-  enum Difference {
+  enum PairResult {
     WORSE,
     BETTER,
     NONE,
@@ -24,22 +24,22 @@ record Pair(Symptom symptom, TryResult candidate, @Nullable TryResult baseline) 
     return candidate.amount(symptom) > 0;
   }
 
-  Difference difference() {
+  PairResult result() {
     if (baseline == null) {
-      return Difference.PENDING;
+      return PairResult.PENDING;
     }
     long own = candidate.amount(symptom);
     long earlier = baseline.amount(symptom);
     if (Samples.exceeds(own, earlier)) {
-      return baseline.tests(symptom, candidate) ? Difference.WORSE : Difference.UNTESTED;
+      return baseline.tests(symptom, candidate) ? PairResult.WORSE : PairResult.UNTESTED;
     }
     return Samples.exceeds(earlier, own) && candidate.tests(symptom, baseline)
-        ? Difference.BETTER
-        : Difference.NONE;
+        ? PairResult.BETTER
+        : PairResult.NONE;
   }
 
   /** Returns whether the candidate has the symptom, and the baseline's try does not explain it. */
   boolean isUnexplained() {
-    return hasSymptom() && difference() != Difference.NONE && difference() != Difference.BETTER;
+    return hasSymptom() && result() != PairResult.NONE && result() != PairResult.BETTER;
   }
 }

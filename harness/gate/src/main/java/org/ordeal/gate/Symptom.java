@@ -1,5 +1,6 @@
 package org.ordeal.gate;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,6 +34,9 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
   /** The anomaly of a walk whose store could not be built. */
   public static final String IMPOSSIBLE_WALK = "impossible-walk";
 
+  /** The anomaly of any failure of a walk. Most are messages that the store no longer serves. */
+  public static final String FAILED_WALK = "failed-walk";
+
   /** The detail of an outage of a cluster that has never served. */
   public static final String AT_START = "at the start";
 
@@ -54,11 +58,14 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
           .collect(Collectors.toUnmodifiableSet());
 
   /** Returns whether an acknowledged message, of any kind, was lost or changed. */
-  boolean isLoss() {
+  @JsonIgnore
+  public boolean isLoss() {
     return switch (harm) {
       case PLAIN_LOSS -> true;
       case VIOLATION, PERMITTED_LOSS ->
-          LOSSES.contains(anomaly) || List.of(detail.split(", ", -1)).contains(CHANGED);
+          LOSSES.contains(anomaly)
+              || anomaly.equals(FAILED_WALK)
+              || List.of(detail.split(", ", -1)).contains(CHANGED);
       case RISK, GAP, BEHAVIOUR -> false;
     };
   }

@@ -1,6 +1,11 @@
 package org.ordeal.suite.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
 
@@ -11,8 +16,22 @@ import org.ordeal.gate.TryResult.TryId;
  * @param folder in which the try was told to store its result, relative to the ledger
  * @param build the digest of the system
  * @param end null before the try starts
+ * @param closings null unless a loss of the try has closed the gate
  */
-public record TryEntry(String folder, String system, String build, TryId id, @Nullable TryEnd end) {
+public record TryEntry(
+    String folder,
+    String system,
+    String build,
+    TryId id,
+    @Nullable TryEnd end,
+    @JsonInclude(Include.NON_NULL) @Nullable List<LossClosing> closings) {
+
+  /**
+   * The decision that a loss is new. Later tries of the baseline could overturn it, so it is kept.
+   *
+   * @param baseline the digest of the baseline
+   */
+  public record LossClosing(String baseline, Symptom symptom) {}
 
   /**
    * The end of a try.
@@ -24,6 +43,15 @@ public record TryEntry(String folder, String system, String build, TryId id, @Nu
   public record TryEnd(String seal, String harness, TryResult result) {}
 
   public TryEntry ended(TryEnd with) {
-    return new TryEntry(folder, system, build, id, with);
+    return new TryEntry(folder, system, build, id, with, closings);
+  }
+
+  public TryEntry closing(LossClosing added) {
+    return new TryEntry(
+        folder, system, build, id, end, Stream.concat(allClosings(), Stream.of(added)).toList());
+  }
+
+  public Stream<LossClosing> allClosings() {
+    return closings == null ? Stream.empty() : closings.stream();
   }
 }

@@ -89,7 +89,7 @@ public record TryLedger(Path directory) {
         folder = tries.resolve(name + "-" + other);
       }
       String relative = directory.relativize(folder).toString();
-      TryEntry entry = new TryEntry(relative, system, build, id.in(Path.of(relative)), null);
+      TryEntry entry = new TryEntry(relative, system, build, id.in(Path.of(relative)), null, null);
       append(entry);
       return entry;
     } catch (IOException unwritable) {

@@ -26,12 +26,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.gate.Acceptance;
+import org.ordeal.gate.Attribution;
 import org.ordeal.gate.Demand;
 import org.ordeal.gate.Gate;
 import org.ordeal.gate.GateDecision;
 import org.ordeal.gate.GatePlan;
 import org.ordeal.gate.GatePlan.BaselineSource;
 import org.ordeal.gate.Harm;
+import org.ordeal.gate.KindSymptom;
 import org.ordeal.gate.Symptom;
 import org.ordeal.gate.TryRequest;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -57,6 +59,7 @@ import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.ledger.StoredTry.Listed;
 import org.ordeal.suite.ledger.TryEntry;
+import org.ordeal.suite.ledger.TryEntry.LossClosing;
 import org.ordeal.suite.ledger.TryEntry.TryEnd;
 import org.ordeal.suite.ledger.TryLedger;
 import org.ordeal.suite.policy.Policy.Tolerances;
@@ -87,6 +90,7 @@ final class BuildGate {
   private final GateEnvironment environment;
   private final List<TryResult> candidateTries = new CopyOnWriteArrayList<>();
   private final List<TryResult> baselineTries = new CopyOnWriteArrayList<>();
+  private final Set<KindSymptom> newLosses = ConcurrentHashMap.newKeySet();
   private List<TryResult> reused = List.of();
   private final Map<String, ShownRun> shown = new ConcurrentHashMap<>();
   private final Supplier<GatePlan> gatePlan = Suppliers.memoize(this::gatePlan);
@@ -138,6 +142,7 @@ final class BuildGate {
                 result -> {
                   (candidate ? candidateTries : baselineTries).add(result);
                   remember(one, result);
+                  recallClosings(one, result);
                 });
       }
     }
@@ -249,6 +254,7 @@ final class BuildGate {
                 stored.system(),
                 String.valueOf(stored.build()),
                 result.id().in(folder),
+                null,
                 null);
         end(new TryLedger(store), entry, result);
       }
@@ -292,7 +298,34 @@ final class BuildGate {
   GateDecision decide() {
     String other = baseline == null ? "" : baseline.name.digest();
     List<TryResult> own = candidateTries.stream().map(one -> one.against(other)).toList();
-    return Gate.decide(gatePlan.get(), own, tries(BuildRole.BASELINE));
+    GateDecision decision =
+        Gate.decide(gatePlan.get().withNewLosses(newLosses), own, tries(BuildRole.BASELINE));
+    decision.rows().stream()
+        .flatMap(row -> row.findings().stream())
+        .filter(finding -> finding.attribution() == Attribution.NEW_LOSS)
+        .forEach(
+            finding -> listClosing(finding.witness(), new LossClosing(other, finding.symptom())));
+    return decision;
+  }
+
+  /** Adds a closing to the line of its try, if the ledger of the store has that try. */
+  private void listClosing(TryId witness, LossClosing closing) {
+    TryLedger ledger = new TryLedger(real(request.places().store()));
+    if (newLosses.add(new KindSymptom(witness.kind(), closing.symptom()))
+        && Files.exists(ledger.file())) {
+      ledger.read().entries().stream()
+          .filter(
+              entry ->
+                  StoredTry.listed(ledger, entry).directory().equals(Path.of(witness.directory())))
+          .forEach(entry -> ledger.append(entry.closing(closing)));
+    }
+  }
+
+  private void recallClosings(StoredTry stored, TryResult result) {
+    Stream.ofNullable(stored.listed())
+        .flatMap(listed -> listed.entry().allClosings())
+        .filter(closing -> baseline != null && closing.baseline().equals(baseline.name.digest()))
+        .forEach(closing -> newLosses.add(new KindSymptom(result.id().kind(), closing.symptom())));
   }
 
   /** Returns whether the policy accepts a symptom under every rule, or under this one. */

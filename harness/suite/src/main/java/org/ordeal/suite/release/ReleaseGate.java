@@ -37,7 +37,7 @@ import org.ordeal.suite.PropertyCheck;
 import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.ledger.ResultScan;
-import org.ordeal.suite.ledger.SearchRegression;
+import org.ordeal.suite.ledger.SearchFailure;
 import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.policy.PlanContext;
 import org.ordeal.suite.policy.Policy;
@@ -55,13 +55,16 @@ public final class ReleaseGate {
   /** The name in missing work where nothing tells the system. */
   private static final String ANY_SYSTEM = "SYSTEM";
 
+  private static final String NAME_A_RELEASE =
+      "Name your last release, or a folder with only its results.";
+
   static final String OUT_OF_TIME =
       "The time did not suffice for the missing results. The same command continues.";
 
   private final GateRequest request;
   private final GateEnvironment environment;
   private final List<StoredTry> stored;
-  private final List<SearchRegression> searched;
+  private final List<SearchFailure> searched;
   private final RuleChecks checks;
   private final SecondOpinion knossos;
 
@@ -101,7 +104,7 @@ public final class ReleaseGate {
     }
     requireGuaranteeOfSystem();
     stored = StoredTry.below(directories);
-    searched = SearchRegression.below(request.places().results());
+    searched = SearchFailure.below(request.places().results());
     Map<BuildName, List<PolicyRule>> byBuild =
         request.asked().stream()
             .collect(
@@ -133,10 +136,12 @@ public final class ReleaseGate {
     }
     List<Path> results = request.places().results();
     for (Path judged : results.isEmpty() ? List.of(request.places().store()) : results) {
-      if (BuildGate.real(judged).startsWith(BuildGate.real(baseline))) {
+      boolean holds = BuildGate.real(judged).startsWith(BuildGate.real(baseline));
+      boolean inside = BuildGate.real(baseline).startsWith(BuildGate.real(judged));
+      if (holds || (inside && !baseline.endsWith(ResultScan.BASELINE))) {
         throw new UsageException(
-            "The baseline '%s' holds %s, which is being judged. Name your last release, or a folder with only its results."
-                .formatted(baseline, judged));
+            "The baseline '%s' %s %s, which is being judged. %s"
+                .formatted(baseline, holds ? "holds" : "is a part of", judged, NAME_A_RELEASE));
       }
     }
   }
@@ -249,21 +254,21 @@ public final class ReleaseGate {
     if (given == null) {
       return null;
     }
+    boolean ofBaselines = Path.of(given).endsWith(ResultScan.BASELINE);
+    List<BuildName> all =
+        Policy.isSystem(given)
+            ? List.of(present(given))
+            : newest(made -> isBelow(made, Path.of(given)) && (!made.isOfBaseline() || ofBaselines))
+                .filter(build -> Digests.identifies(build.digest()))
+                .toList();
     List<BuildName> others =
-        (Policy.isSystem(given)
-                ? Stream.of(present(given))
-                : newest(
-                    one ->
-                        isBelow(one, Path.of(given))
-                            && (!one.isOfBaseline()
-                                || Path.of(given).endsWith(ResultScan.BASELINE))))
-            .filter(
-                one -> Digests.identifies(one.digest()) && !one.digest().equals(candidate.digest()))
-            .toList();
-    if (others.size() > 1) { // one may be a rejected candidate
+        all.stream().filter(build -> !build.digest().equals(candidate.digest())).toList();
+    // Of several builds in a store, any may be a candidate that its gate has rejected.
+    if ((ofBaselines ? others : all).size() > 1) {
       throw new UsageException(
-          "The baseline must be one build, and its directory has several: %s."
-              .formatted(others.stream().map(ReleaseGate::describe).collect(joining("; "))));
+          "The baseline must be one build, and its directory has several: %s. %s"
+              .formatted(
+                  all.stream().map(ReleaseGate::describe).collect(joining("; ")), NAME_A_RELEASE));
     }
     if (others.isEmpty()) {
       remarks.add(ignoredBaseline(given));

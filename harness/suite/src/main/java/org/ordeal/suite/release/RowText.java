@@ -292,7 +292,7 @@ final class RowText {
           case REGRESSION -> "; %s: a regression".formatted(baseline);
           case ON_SAME_INPUT -> "; %s on the same input: a regression".formatted(baseline);
           case NEW_LOSS ->
-              "; %s, and it has never lost so much in that place with these settings"
+              "; %s, and when the gate decided, it had never lost so much in that place"
                   .formatted(baseline);
           case LARGER ->
               (finding.symptom().ofImages()

@@ -32,7 +32,7 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.suite.ledger.SearchRegression;
+import org.ordeal.suite.ledger.SearchFailure;
 import org.ordeal.suite.policy.GuaranteeRule;
 import org.ordeal.suite.policy.GuaranteeRule.KnossosUse;
 import org.ordeal.suite.policy.PlannedRule;
@@ -66,7 +66,7 @@ final class RuleChecks {
   Map<String, List<RuleCheck>> of(
       BuildGate gate,
       GateDecision decision,
-      List<SearchRegression> searched,
+      List<SearchFailure> searched,
       List<RuleCheck> ofWholeBuild) {
     Map<String, List<RuleCheck>> all = new LinkedHashMap<>();
     Map<String, List<DecidedRow>> rows =
@@ -93,15 +93,12 @@ final class RuleChecks {
             (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList());
       }
     }
-    for (SearchRegression found : searched) {
+    for (SearchFailure found : searched) {
       if (found.build().equals(gate.build.digest())
-          && !gate.accepts(Gate.OTHER_RESULTS, found.symptom())) {
-        String message =
-            "In a search, this build was worse than its baseline (%s): %s [%s]"
-                .formatted(found.symptom().anomaly(), found.example(), found.witness());
+          && !gate.accepts(Gate.OTHER_RESULTS, found.shown().symptom())) {
         all.merge(
             Gate.OTHER_RESULTS,
-            List.of(new RuleCheck("search", Standing.BROKEN, message)),
+            List.of(ofSearch(found)),
             (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
       }
     }
@@ -116,6 +113,25 @@ final class RuleChecks {
     whole.addAll(ofWholeBuild);
     all.put(GateDecision.WHOLE_BUILD, whole);
     return all;
+  }
+
+  private static RuleCheck ofSearch(SearchFailure found) {
+    String what =
+        "(%s): %s [%s]"
+            .formatted(
+                found.shown().symptom().anomaly(),
+                found.shown().example().lines().findFirst().orElse(""),
+                found.witness());
+    return found.worse()
+        ? new RuleCheck(
+            "search",
+            Standing.BROKEN,
+            "In a search, this build was worse than its baseline " + what)
+        : new RuleCheck(
+            "search",
+            Standing.UNDECIDED,
+            "A search has seen a loss, and has not decided whether the baseline has it too %s The same 'ordeal search' command continues."
+                .formatted(what));
   }
 
   /** Applies the policy's minimum, if it has one. Unmeasured coverage never meets a minimum. */

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.gate.Attribution;
 import org.ordeal.gate.BuildComparison;
-import org.ordeal.gate.Comparison;
 import org.ordeal.gate.Occurrence;
 import org.ordeal.gate.Symptom;
+import org.ordeal.gate.SymptomComparison;
 import org.ordeal.gate.TrialKind;
 import org.ordeal.gate.TryRequest;
 import org.ordeal.gate.TryRequest.BuildRole;
@@ -34,7 +34,7 @@ final class TrialComparison {
   private final List<TryResult> own = new ArrayList<>();
   private final List<TryResult> earlier = new ArrayList<>();
   private final List<TryResult> witnesses = new ArrayList<>();
-  private final Map<Symptom, Comparison> comparisons = new LinkedHashMap<>();
+  private final Map<Symptom, SymptomComparison> comparisons = new LinkedHashMap<>();
 
   /**
    * Begins with the first try of a trial and those of earlier calls, and makes no try.
@@ -71,7 +71,7 @@ final class TrialComparison {
 
   /** Returns the answers so far. After a regression it lacks the symptoms that had none. */
   Map<Symptom, Attribution> answers() {
-    return Map.copyOf(Maps.transformValues(comparisons, Comparison::attribution));
+    return Map.copyOf(Maps.transformValues(comparisons, SymptomComparison::attribution));
   }
 
   boolean isFinished() {
@@ -101,11 +101,11 @@ final class TrialComparison {
     decide();
   }
 
-  private Stream<Comparison> open() {
+  private Stream<SymptomComparison> open() {
     return comparisons.values().stream().filter(comparison -> !comparison.next().isEmpty());
   }
 
-  private boolean isLikelyRegression(Comparison comparison) {
+  private boolean isLikelyRegression(SymptomComparison comparison) {
     return comparison.baseline().hits() == 0 && comparison.candidate().hits() == own.size();
   }
 

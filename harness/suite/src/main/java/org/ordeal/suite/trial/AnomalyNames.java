@@ -17,6 +17,7 @@ public final class AnomalyNames {
             Stream.of(InconclusiveReason.Kind.values()).map(InconclusiveReason.Kind::label),
             Stream.of(
                 Symptom.UNRECOVERED,
+                Symptom.FAILED_WALK,
                 RunSymptoms.FAILED_CHECK,
                 CaseScenario.DIFFERENT_ANSWER,
                 NoteKind.NODE_ENDED.label()))

@@ -39,7 +39,6 @@ import org.ordeal.suite.trial.Scenario.TryOrder;
  * fails earlier cannot show that it has the build's failure too.
  */
 public record WalkScenario(StoreWalk walk) implements Scenario {
-  private static final String FAILED = "failed-walk";
 
   @Override
   public String id() {
@@ -118,7 +117,10 @@ public record WalkScenario(StoreWalk walk) implements Scenario {
     return switch (outcome) {
       case WalkPassed passed -> result(id, passed.acknowledged(), List.of());
       case WalkFailed failed ->
-          result(id, failed.acknowledged(), List.of(shown(FAILED, Harm.VIOLATION, outcome)));
+          result(
+              id,
+              failed.acknowledged(),
+              List.of(shown(Symptom.FAILED_WALK, Harm.VIOLATION, outcome)));
       case WalkImpossible _ ->
           result(id, 0, List.of(shown(Symptom.IMPOSSIBLE_WALK, Harm.GAP, outcome)));
     };

@@ -19,6 +19,7 @@ import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.availability.ClientImpact;
 import org.ordeal.checks.delivery.GroupsCheck.GroupCounts;
 import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.findings.Labeller;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
@@ -82,7 +83,7 @@ class EventsTest {
           ASYNC_MASTER | disk-loss | brokerRole=SYNC_MASTER, inSyncReplicas=2
           SINGLE       | power-loss | flushDiskType=SYNC_FLUSH
           SINGLE       | disk-loss | ''
-          DLEDGER      | power-loss:all | ''
+          DLEDGER      | power-loss:all | recheckReputOffsetFromCq=true
           """)
   void shouldProposeOnlySettingsThatHelp(Topology topology, TestEvent event, String settings) {
     assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
@@ -419,7 +420,7 @@ class EventsTest {
   void shouldKeepTheResultOfAnEventAlthoughALaterOneDamagesTheCluster() throws IOException {
     var run =
         new RunDirectory(Path.of("src/test/resources/org/ordeal/suite/events/loss-then-damage"));
-    List<Results> rounds = Judge.of(run).rounds(CheckBudget.standard());
+    List<Results> rounds = Labeller.of(Judge.of(run)).rounds(CheckBudget.standard());
     EventResult power = EventResult.of(TestEvent.POWER_ALL, rounds.getFirst(), false, false, "");
     EventResult disk = EventResult.of(TestEvent.DISK, rounds.getLast(), true, false, "");
 

@@ -152,7 +152,8 @@ class BuildTest {
     Path store = directory.resolve("store");
     Path link = Files.createSymbolicLink(directory.resolve("link"), store);
 
-    for (Path baseline : List.of(Path.of(""), Path.of(" "), directory, store, link)) {
+    for (Path baseline :
+        List.of(Path.of(""), Path.of(" "), directory, store, link, store.resolve("run0000"))) {
       assertThatThrownBy(() -> GateSetup.of(POLICY).against(baseline).decide(store))
           .isInstanceOf(UsageException.class)
           .hasMessageContaining(baseline.isAbsolute() ? "is being judged" : "is empty");
@@ -168,6 +169,16 @@ class BuildTest {
     new FakeRun().waits(cell, false).writeTo(store);
 
     assertThat(GateSetup.rule("workload: acknowledgements").decide(store).open()).isEqualTo(open);
+  }
+
+  @Test
+  void shouldTakeNoCopyOfItsStoreAsTheBaseline(@TempDir Path copy) throws IOException {
+    for (String digest : List.of("bb22", "cc33")) {
+      new FakeRun().system("rocketmq:5.5.0", digest, "2026-12-01T10:00:00Z").writeTo(copy);
+    }
+
+    assertThatThrownBy(() -> GateSetup.of(POLICY).against(copy).decide(directory))
+        .hasMessageContaining("must be one build");
   }
 
   private GateReport decide() {

@@ -32,8 +32,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.LossPlace;
+import org.ordeal.gate.Occurrence;
 import org.ordeal.gate.Symptom;
+import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryId;
+import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.ExitCode;
@@ -55,6 +58,8 @@ import org.ordeal.suite.Shard;
 import org.ordeal.suite.Testbed;
 import org.ordeal.suite.ledger.ResultScan;
 import org.ordeal.suite.ledger.StoredTry;
+import org.ordeal.suite.ledger.TryEntry;
+import org.ordeal.suite.ledger.TryEntry.TryEnd;
 import org.ordeal.suite.ledger.TryLedger;
 import org.ordeal.suite.release.ReleaseGate.Persistence;
 import org.ordeal.suite.trial.JudgedRun;
@@ -413,6 +418,7 @@ class LedgerTest {
     "aa11, regression, '', false",
     "aa11, larger, '', false",
     "aa11, inherited, '', true",
+    "aa11, needs-trials, '', false",
     "bb22, regression, '', true",
     "aa11, regression, 'accept: [{fault: any-fault, anomaly: lost, reason: seen, until: 2030-01-01}]', true"
   })
@@ -490,5 +496,45 @@ class LedgerTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, UNKNOWN", "false, PASS"})
+  void shouldStayClosedForALossThatASearchHasNotCompared(boolean waiting, Verdict verdict)
+      throws Exception {
+    TryLedger search = TryLedger.open(scratch.resolve("search/1234"));
+    TryEntry entry =
+        search.begin("reference", "aa11", new TryId("kind", "", 0, 1, "2027-01-01T00:00:00Z", ""));
+    var lost = new Symptom(Symptom.ANY_FAULT, "lost", "", LossPlace.NONE, Harm.PLAIN_LOSS);
+    var result =
+        new TryResult(
+            entry.id(), TryState.COMPLETE, "", "", List.of(), List.of(new Occurrence(lost, 7, "")));
+    search.append(entry.ended(new TryEnd("", "harness", result)));
+    Files.writeString(search.directory().resolve(ResultScan.SEARCH), "{\"rows\": []}");
+    if (!waiting) {
+      FileTree.delete(search.directory().resolve(entry.folder()));
+    }
+
+    GateSetup setup = GateSetup.rule("").testing("reference");
+    assertThat(complete(setup, scratch, SOUND).summary(_ -> "").verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldStayClosedForANewLossThatTheBaselineShowsInALaterGate() throws Exception {
+    GateSetup setup = GateSetup.rule("").testing("reference");
+    setup.baseline = "rocketmq:5.5.1";
+    setup.digests = name -> name.equals("reference") ? "aa11" : "bb22";
+    assertThat(complete(setup, scratch, LOSING, SOUND).open()).isFalse();
+
+    // The gate of another build adds a loss of the baseline.
+    GateSetup other = GateSetup.rule("").testing("reference");
+    other.baseline = setup.baseline;
+    other.digests = name -> name.equals("reference") ? "cc33" : "bb22";
+    assertThat(complete(other, scratch, LOSING).open()).isTrue();
+
+    assertThat(setup.refusals(scratch)).singleElement().asString().startsWith("fail");
+    setup.harness = "a later release";
+    assertThat(setup.decide(scratch).open()).isFalse();
+    assertThat(setup.decide(scratch).open()).as("read from the ledger again").isFalse();
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.suite.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Note.NoteKind;
+import org.ordeal.model.failure.UsageException;
 
 /** Latency and unavailability of many runs, which scatter as real ones do. */
 @Tag("generated")
@@ -115,20 +117,10 @@ class LimitsTest {
   void shouldNotCompareRunsWithThemselves() throws IOException {
     Path runs = write(new Random(1), 1, "runs");
 
-    assertThat(refusals(runs, runs)).isNotEmpty();
+    assertThatThrownBy(() -> refusals(runs, runs)).isInstanceOf(UsageException.class);
     Path sameBuild = directory.resolve("same");
     new FakeRun().seed(99).latency(100).outage(1000).writeTo(sameBuild);
     assertThat(refusals(runs, sameBuild)).anyMatch(why -> why.contains("another build"));
-  }
-
-  @Test
-  void shouldCompareWithTheEarlierBuildIfTheBaselineHasRunsOfTheReleaseToo() throws IOException {
-    Path kept = directory.resolve("kept");
-    new FakeRun().system("reference", "bb22", "2026-11-01T00:00:00Z").latency(10).writeTo(kept);
-    new FakeRun().seed(2).latency(100).writeTo(kept);
-    new FakeRun().latency(100).writeTo(directory.resolve("now"));
-
-    assertThat(refusals(directory.resolve("now"), kept)).isNotEmpty();
   }
 
   @Test

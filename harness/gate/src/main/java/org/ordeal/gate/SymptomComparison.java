@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param next the tries to make; none if the symptom is decided, or no try can decide it
  */
-public record Comparison(
+public record SymptomComparison(
     Attribution attribution, Samples candidate, Samples baseline, List<TryRequest> next) {
 
-  public Comparison {
+  public SymptomComparison {
     next = List.copyOf(next);
   }
 }
