@@ -13,6 +13,7 @@ import org.ordeal.gate.Pair.PairResult;
 import org.ordeal.gate.TrialKind.Repetition;
 import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryRequest.Purpose;
+import org.ordeal.gate.TryResult.TryState;
 
 /**
  * The one comparison of two builds: for runs, crash images, conformance cases and the search. It
@@ -265,10 +266,18 @@ public final class BuildComparison {
         largest() <= Samples.SMALL
             && sameInputs().filter(input -> input.baseline().hits() > 0).count()
                 >= Samples.of(own, symptom).hits();
+    // The files of a try that was killed do not tell where its messages are.
+    boolean unplaced =
+        symptom.place() == LossPlace.NONE
+            && own.stream()
+                .allMatch(made -> made.amount(symptom) == 0 || made.state() == TryState.ABORTED);
     return onItsImages
         || ofBaseline().stream()
             .flatMap(made -> made.occurrences().stream())
-            .filter(shown -> shown.symptom().losesLike(symptom))
+            .filter(
+                shown ->
+                    (unplaced ? shown.symptom().withoutPlace() : shown.symptom())
+                        .losesLike(symptom))
             .anyMatch(shown -> !Samples.exceeds(largest(), shown.amount()));
   }
 

@@ -93,4 +93,8 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
   public boolean ofImages() {
     return fault.equals(CRASH_IMAGES);
   }
+
+  Symptom withoutPlace() {
+    return new Symptom(fault, anomaly, detail, LossPlace.NONE, harm);
+  }
 }

@@ -480,4 +480,16 @@ class GateTest {
     assertThat(gate.play(SOUND, SOUND).open()).isTrue();
     assertThat(gate.candidate).hasSize(10);
   }
+
+  @ParameterizedTest
+  @CsvSource({"ABORTED, 20, RARE", "ABORTED, 500, BROKEN", "COMPLETE, 20, BROKEN"})
+  void shouldCompareOnlyTheLossOfAKilledTryWithoutItsPlace(
+      TryState state, long size, Standing standing) {
+    var placed = new Symptom("kill", "lost", "", LossPlace.ON_MINORITY, Harm.PLAIN_LOSS);
+    FakeBuild both = (_, _) -> List.of(new Occurrence(placed, 20, ""));
+    gate.candidate.add(
+        gate.result("real", 0, 1, state, List.of(new Occurrence(placed.withoutPlace(), size, ""))));
+
+    assertThat(standing(gate.play(both, both))).isEqualTo(standing);
+  }
 }
