@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.systems.ReferenceProvider;
 
 /** The script {@code ordeal}, on a build without a class in it. */
@@ -45,6 +48,7 @@ class LauncherIT {
     builder.environment().put("ORDEAL_JAVA_OPTIONS", javaOptions);
     builder.environment().put("HOME", user.toString());
     builder.environment().remove("ORDEAL_PLUGINS");
+    builder.environment().put("ORDEAL_JAVA_HOME", home.resolve("jdk").toString());
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Ended(process.waitFor(), output);
@@ -66,6 +70,19 @@ class LauncherIT {
 
     assertThat(ended.code()).as(ended.said()).isEqualTo(75);
     assertThat(ended.said()).startsWith("ordeal: there is no build");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"21.0.5, false", "25, true", "25.0.3, true", "26, false"})
+  void shouldTakeOnlyTheReleaseThatCanSimulate(String version, boolean taken) throws Exception {
+    Path bin = Files.createDirectories(home.resolve("jdk/bin"));
+    Files.writeString(bin.resolveSibling("release"), "JAVA_VERSION=\"" + version + "\"\n");
+    for (String program : List.of("java", "javac")) {
+      Path script = Files.writeString(bin.resolve(program), "#!/bin/sh\necho the named JDK\n");
+      assertThat(script.toFile().setExecutable(true)).isTrue();
+    }
+
+    assertThat(ordeal("").said().contains("the named JDK")).isEqualTo(taken);
   }
 
   @Test
