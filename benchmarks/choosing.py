@@ -10,6 +10,7 @@ continues after an interruption; use a new --store for another commit.
 import argparse
 import bisect
 import fnmatch
+import itertools
 import json
 import re
 import subprocess
@@ -51,6 +52,10 @@ TUNINGS = [
     (30, ["flushCommitLogLeastPages=0", "flushIntervalCommitLog=50"]),
 ]
 TUNING_MILLIS = {"low": 45_000, "high": 8_000}
+# Simulated outages of the master, and the time for which it stays down.
+OUTAGE_ROWS, OUTAGE_SEEDS = ["E", "F"], [1, 2]
+OUTAGE_FAULTS = ["power-loss:leader@setup=durable", "kill:leader"]
+OUTAGE_MILLIS = 45_000
 REQUESTS = ["send", "transaction-commit", "send-back", "offset-commit", "create-topic"]
 BUCKET_NANOS = [0, 10e6, 100e6, 1e9, 5e9]
 HISTOGRAM_COLUMNS = ["name", "release", "sends a second", "0", "up to 10 ms", "up to 100 ms", "up to 1 s", "up to 5 s",
@@ -93,6 +98,20 @@ def measure(launcher, store, only):
                 options = "".join(f" --property {one}" for one in properties)
                 execute(launcher, place, f"durability --runtime simulation --system {NEW} --topology single "
                         f"--flush async --clients 1 --rate {rate}{options}", "--spec", tuning_spec(store, age, kind))
+    for name, seed in itertools.product(OUTAGE_ROWS, OUTAGE_SEEDS):
+        place = store / f"outage-{name}-{seed}"
+        if not (place / "finished").exists() and fnmatch.fnmatch(place.name, only):
+            execute(launcher, place, f"durability --runtime simulation --system {NEW} {CONFIGURATIONS[name]} "
+                    "--clients 1 --rate 10", "--spec", outage_spec(store), seed=seed)
+
+
+def outage_spec(store):
+    """Writes a run with one round for each fault."""
+    rounds = [[{"fault": fault, "durationMillis": OUTAGE_MILLIS}] for fault in OUTAGE_FAULTS]
+    store.mkdir(parents=True, exist_ok=True)
+    file = store.resolve() / "outages.json"
+    file.write_text(json.dumps({"rounds": rounds}))
+    return file
 
 
 def tuning_spec(store, age, kind):
@@ -108,8 +127,8 @@ def tuning_spec(store, age, kind):
     return file
 
 
-def execute(launcher, place, run, *more):
-    words = [*f"run {run} --nameservers 1 --seed 1".split(), *more]
+def execute(launcher, place, run, *more, seed=1):
+    words = [*f"run {run} --nameservers 1 --seed {seed}".split(), *more]
     print("ordeal", *words, flush=True)
     code = subprocess.call([launcher, *words, "--store", place.resolve()], cwd=ROOT)
     if code not in (0, 1, 2):
@@ -168,6 +187,21 @@ def tuning(store, words):
         yield [f"{age} s", named, *(cell for kind in RATES for cell in times(number, kind))]
 
 
+def outages(store, words):
+    def seconds(results, number):
+        """Returns the longest time without an acknowledgement that began under a fault, or just before it."""
+        fault = results["faults"][number]
+        windows = next(key["windows"] for key in results["unavailability"] if key["key"] == "*")
+        return max((window["toNanos"] - window["fromNanos"] for window in windows
+                    if window["toNanos"] > fault["startNanos"] and window["fromNanos"] < fault["endNanos"]),
+                   default=0) / 1e9
+
+    for name in OUTAGE_ROWS:
+        runs = [results for seed in OUTAGE_SEEDS if (results := read(store, "outage", name, seed))]
+        yield [name, *(", ".join(f"{seconds(results, number):.0f} s" for results in runs) or words["unmeasured"]
+                       for number in range(len(OUTAGE_FAULTS)))]
+
+
 def costs(store, words):
     runs = {name: read(store, "speed", name, NEW, "run.json") for name in CONFIGURATIONS if name != "B"}
     rates = {name: run["setup"].get("carriedPerSecond") for name, run in runs.items() if run}
@@ -187,7 +221,8 @@ def write(store):
     for language, page in enumerate(pages):
         words = {key: both[language] for key, both in WORDS.items()}
         text = page.read_text("utf-8")
-        for table, kind in ((acknowledgements, "acks"), (exposure, "low"), (tuning, "tuning"), (costs, "speed")):
+        for table, kind in ((acknowledgements, "acks"), (exposure, "low"), (tuning, "tuning"), (outages, "outage"),
+                            (costs, "speed")):
             if not any(store.glob(f"{kind}-*/finished")):
                 continue  # The page keeps the table of an earlier measurement.
             rows = "".join(f"| {' | '.join(map(str, row))} |\n" for row in table(store, words))
