@@ -74,8 +74,8 @@ public final class FaultText {
   }
 
   private static String during(FaultRecord fault) {
-    Long end = fault.endNanos();
-    return end == null
+    long end = fault.healingNanos(); // The nodes may take much longer to return.
+    return end == Long.MAX_VALUE
         ? "from %s on".formatted(seconds(fault.startNanos()))
         : "from %s to %s".formatted(number(fault.startNanos()), seconds(end));
   }
