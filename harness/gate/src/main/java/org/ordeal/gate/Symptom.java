@@ -53,18 +53,21 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
               AnomalyKind.COMMITTED_MISSING,
               AnomalyKind.NEVER_ASKED,
               AnomalyKind.NEVER_DELIVERED,
-              AnomalyKind.SKIPPED)
+              AnomalyKind.SKIPPED,
+              AnomalyKind.SKIPPED_BY_TAG)
           .map(AnomalyKind::id)
           .collect(Collectors.toUnmodifiableSet());
 
-  /** Returns whether an acknowledged message, of any kind, was lost or changed. */
+  /**
+   * Returns whether an acknowledged message of any kind was lost or changed, or a node stayed down.
+   */
   @JsonIgnore
   public boolean isLoss() {
     return switch (harm) {
       case PLAIN_LOSS -> true;
       case VIOLATION, PERMITTED_LOSS ->
           LOSSES.contains(anomaly)
-              || anomaly.equals(FAILED_WALK)
+              || Set.of(FAILED_WALK, UNRECOVERED).contains(anomaly)
               || List.of(detail.split(", ", -1)).contains(CHANGED);
       case RISK, GAP, BEHAVIOUR -> false;
     };

@@ -173,6 +173,8 @@ class BuildComparisonTest {
     "5, lost, '', ON_MAJORITY, PLAIN_LOSS",
     "0, lost, '', ON_MINORITY, PLAIN_LOSS",
     "2, committed-missing, transaction, ON_MAJORITY, VIOLATION",
+    "5, skipped-by-tag, '', NONE, VIOLATION",
+    "5, unrecovered, '', NONE, VIOLATION",
     "5, never-delivered, delay, NONE, VIOLATION",
     "5, unexpected, 'delay, changed', NONE, VIOLATION"
   })

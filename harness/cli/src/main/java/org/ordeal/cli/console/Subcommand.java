@@ -2,7 +2,9 @@ package org.ordeal.cli.console;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,6 +38,19 @@ public abstract class Subcommand implements Callable<Integer> {
     for (String option : options) {
       if (given(option)) {
         throw new UsageException("%s %s.".formatted(option, reason));
+      }
+    }
+  }
+
+  /**
+   * Refuses a name that is given twice to {@code --property}, of which only the last would count.
+   */
+  protected final void refuseRepeatedProperties() {
+    Set<String> names = new HashSet<>();
+    for (String given : spec.findOption("--property").originalStringValues()) {
+      String name = given.split("=", 2)[0].strip();
+      if (!names.add(name)) {
+        throw new UsageException("--property %s is given twice.".formatted(name));
       }
     }
   }

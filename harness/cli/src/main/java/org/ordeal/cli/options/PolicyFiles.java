@@ -1,8 +1,11 @@
 package org.ordeal.cli.options;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.Systems;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.suite.policy.PlanContext.LikeCluster;
 import picocli.CommandLine;
@@ -31,7 +34,12 @@ public final class PolicyFiles {
         .parseArgs(system == null ? new String[0] : new String[] {"--system=" + system});
     like.files = files;
     Servers servers = like.adopt(tested, size, "durability");
-    List<String> caveats = like.caveats(tested.system);
+    // The files are tested as RocketMQ reads them, which may not be what their author meant.
+    List<String> caveats = new ArrayList<>();
+    LikeOption.lint(files, Systems.traits(tested.system).release())
+        .filter(issue -> issue.severity() != Severity.NOTE && issue.line() > 0)
+        .forEach(issue -> caveats.add("what this line was meant to do: " + issue.text()));
+    caveats.addAll(like.caveats(tested.system));
     return new LikeCluster(servers, like.adoptOne(tested).properties(), caveats);
   }
 }

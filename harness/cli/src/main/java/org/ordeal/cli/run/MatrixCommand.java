@@ -157,6 +157,7 @@ public final class MatrixCommand extends Subcommand {
 
   @Override
   public Integer call() {
+    refuseRepeatedProperties();
     Path directory = store.directory(MATRIX);
     Console console = Console.of(spec, json || kubernetes.prints());
     SummaryOutput output = new SummaryOutput(console, directory, null);

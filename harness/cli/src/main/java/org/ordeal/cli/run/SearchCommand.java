@@ -149,6 +149,7 @@ public final class SearchCommand extends Subcommand {
 
   @Override
   public Integer call() {
+    refuseRepeatedProperties();
     if (trials < 1) {
       throw new UsageException("--trials must be at least 1.");
     }

@@ -173,6 +173,7 @@ public final class TestCommand extends Subcommand {
 
   @Override
   public Integer call() {
+    refuseRepeatedProperties();
     Console console = Console.of(spec, json);
     SummaryOutput output = new SummaryOutput(console, store.path(), null);
     return dryRun ? execute(console, output) : output.around(() -> execute(console, output));

@@ -58,6 +58,7 @@ class VariantOptionsTest {
           --vary flushIntervalComitLog=1,2                       | flushIntervalCommitLog
           --vary flushIntervalCommitLog=100ms,1s                 | 100ms
           --vary transientStorePoolEnable=true,no                | transientStorePoolEnable
+          --property inSyncReplicas=2 --property inSyncReplicas=1 | given twice
           --property flushIntervalComitLog=1                     | flushIntervalCommitLog
           --vary flushIntervalCommitLog=1,2,3,4,5                | at most 4 variants
           --flush sync,async --property flushDiskType=SYNC_FLUSH | given twice

@@ -75,10 +75,19 @@ public final class PolicyEntry {
         throw error(
             tuple.getKeyNode(),
             "A %s has no '%s'. %s".formatted(what, key, Suggestions.message(key, keys)));
+      } else if (key.equals("like") && isEmpty(tuple.getValueNode())) {
+        throw error(
+            tuple.getKeyNode(), "'like' is empty. Name your property files, or leave it out.");
       } else if (!tuple.getValueNode().getTag().equals(Tag.NULL)) {
         values.put(key, tuple.getValueNode());
       }
     }
+  }
+
+  private static boolean isEmpty(Node value) {
+    return value.getTag().equals(Tag.NULL)
+        || (value instanceof ScalarNode word && word.getValue().isBlank())
+        || (value instanceof SequenceNode list && list.getValue().isEmpty());
   }
 
   /** Returns the outermost mapping of a policy, which may have the given keys. */

@@ -42,6 +42,7 @@ import org.ordeal.suite.ledger.StoredTry;
 import org.ordeal.suite.policy.PlanContext;
 import org.ordeal.suite.policy.Policy;
 import org.ordeal.suite.policy.PolicyRule;
+import org.ordeal.suite.policy.ScenarioRule;
 import org.ordeal.suite.policy.Scope;
 import org.ordeal.suite.release.BuildGate.BaselineBuild;
 import org.ordeal.suite.trial.BuildName;
@@ -198,6 +199,10 @@ public final class ReleaseGate {
 
   /** Returns the build that a system's files are now. */
   private BuildName present(String system) {
+    if (system.strip().endsWith(":")) {
+      throw new UsageException(
+          "'%s' names no build. Write it as in rocketmq:5.5.1 or dist:DIR.".formatted(system));
+    }
     String digest = environment.digests().apply(system);
     if (!Digests.identifies(digest)) {
       throw new UsageException(unidentified(system));
@@ -224,7 +229,7 @@ public final class ReleaseGate {
             new HashSet<>());
     if (context.system() != null) {
       PropertyCheck check = new PropertyCheck(build.system());
-      rules.forEach(rule -> rule.scope().entry().checkMapping("properties", check::require));
+      rules.forEach(rule -> requireKnownProperties(rule, check));
     }
     List<PolicyRule> others =
         request.policy().rules().stream()
@@ -237,6 +242,18 @@ public final class ReleaseGate {
         new BuildGate(build, baseline, new TrialPlan(rules, others, context), request, environment);
     gate.load(stored);
     return gate;
+  }
+
+  /** The specifications of a matrix also have properties that Ordeal has added. */
+  private void requireKnownProperties(PolicyRule rule, PropertyCheck check) {
+    rule.scope().entry().checkMapping("properties", check::require);
+    if (rule instanceof ScenarioRule given && !request.places().onlyPlanned()) {
+      try {
+        given.specs().forEach(spec -> spec.cluster().properties().forEach(check::require));
+      } catch (UsageException ignoredByBuild) {
+        throw rule.scope().entry().located(ignoredByBuild);
+      }
+    }
   }
 
   /** Stored results can be judged after the files of their build are gone. */

@@ -387,4 +387,20 @@ class PlanningTest {
     assertThat(Double.parseDouble(lines.getLast().replaceFirst(".*about (\\d+) min.*", "$1")))
         .isBetween(sum - 0.1, sum + 1.1);
   }
+
+  @Test
+  void shouldRefuseWhatAnUnsetVariableOrAMisspeltSpecificationLeaves() {
+    for (String empty : List.of("", "''", "[]")) {
+      assertThatThrownBy(() -> GateSetup.rule("like: " + empty)).hasMessageContaining("is empty");
+    }
+    GateSetup setup = GateSetup.rule("");
+    setup.baseline = "rocketmq:";
+    assertThatThrownBy(() -> runs(setup)).hasMessageContaining("names no build");
+
+    RunSpec run = RunSpec.of("durability");
+    RunSpec typo = run.withCluster(run.cluster().withProperties(Map.of("inSyncReplica", "2")));
+    Policy policy = Policy.parse("policy.yaml", "scenarios: [{specs: [a.json]}]", _ -> typo);
+    assertThatThrownBy(() -> runs(new GateSetup(policy)))
+        .hasMessageStartingWith("policy.yaml:1: inSyncReplica");
+  }
 }
