@@ -115,6 +115,9 @@ public final class BrokerWire implements AutoCloseable {
     config.setConnectTimeoutMillis(2_000);
     // A peer that swallowed a request must not swallow the next one on the same connection.
     config.setClientCloseSocketIfTimeout(true);
+    // No handler or callback of this client waits for the network, so none needs another thread.
+    config.setDisableCallbackExecutor(true);
+    config.setDisableNettyWorkerGroup(true);
     this.remoting = new GuardedRemoting(config, guard);
     this.remoting.start();
   }
