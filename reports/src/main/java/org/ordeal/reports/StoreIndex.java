@@ -194,6 +194,18 @@ public final class StoreIndex {
             "unreadable", found.unreadable));
   }
 
+  /**
+   * Returns a report or a summary with a link to the index in its header. A stored page cannot have
+   * that link, since any folder above it may be served.
+   *
+   * @param path of the page, relative to the index
+   */
+  public static String withLinkBack(String page, String path) {
+    int folders = Path.of(path).normalize().getNameCount() - 1;
+    String link = "<a id=\"all-runs\" href=\"./%s\">All runs</a> &middot; ";
+    return page.replaceFirst("<p class=\"eyebrow\">", "$0" + link.formatted("../".repeat(folders)));
+  }
+
   /** Returns a page with links to the files of a directory, relative to the directory. */
   public static String files(Path directory, String title) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {

@@ -58,8 +58,13 @@ function wordFilter(query) {
   if (filter !== null) {
     const rows = [...document.querySelectorAll(".runs tbody tr")];
     const apply = () => {
-      const matches = wordFilter(filter.value);
-      const shown = rows.filter(row => !(row.hidden = !matches(row.textContent)));
+      // The word for a verdict asks for that verdict, and not for a text such as "failed-sync".
+      const words = filter.value.split(/\s+/);
+      const isOutcome = word => /^-?(fail|failed|pass|passed|unknown)$/i.test(word);
+      const hasOutcome = wordFilter(words.filter(isOutcome).join(" "));
+      const hasText = wordFilter(words.filter(word => !isOutcome(word)).join(" "));
+      const matches = row => hasOutcome(row.dataset.outcome) && hasText(`${row.dataset.outcome} ${row.textContent}`);
+      const shown = rows.filter(row => !(row.hidden = !matches(row)));
       document.getElementById("run-count").textContent = shown.length < rows.length ? `${shown.length} of ${rows.length}` : "";
     };
     filter.value = address.get("filter") ?? "";

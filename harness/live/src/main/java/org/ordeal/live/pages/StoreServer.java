@@ -7,6 +7,7 @@ import static org.ordeal.live.pages.LoopbackServer.send;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -17,6 +18,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.ReportWriter;
 import org.ordeal.reports.StoreIndex;
+import org.ordeal.reports.summary.SummaryWriter;
 
 /**
  * Serves a store on loopback: a list of its runs, newest first, and its files, read-only. Nothing
@@ -78,6 +80,9 @@ public final class StoreServer implements AutoCloseable {
       exchange.sendResponseHeaders(302, -1);
     } else if (Files.isDirectory(file)) {
       send(exchange, 200, HTML, StoreIndex.files(file, "/" + path));
+    } else if (file.endsWith(ReportWriter.PAGE) || file.endsWith(SummaryWriter.PAGE)) {
+      String page = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      send(exchange, 200, HTML, StoreIndex.withLinkBack(page, path));
     } else {
       exchange.getResponseHeaders().set("Content-Type", type(file));
       long length = Files.size(file);
@@ -106,7 +111,7 @@ public final class StoreServer implements AutoCloseable {
       send(exchange, 404, TEXT, String.valueOf(unreadable.getMessage()));
       return;
     }
-    send(exchange, 200, HTML, page);
+    send(exchange, 200, HTML, StoreIndex.withLinkBack(page, path));
   }
 
   /**

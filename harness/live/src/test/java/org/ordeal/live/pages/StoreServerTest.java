@@ -65,9 +65,24 @@ class StoreServerTest {
     try (StoreServer server = StoreServer.start(directory, 0)) {
       assertThat(get(server, "").body()).contains("1 run: 1 failed", "./copied/report.html");
       assertThat(get(server, "copied/report.html").body()).contains("messages were lost</h1>");
+      assertThat(get(server, "copied/report.html").body()).contains("href=\"./../\">All runs");
       assertThat(get(server, "report.html").statusCode()).isEqualTo(404);
     }
     assertThat(run.resolve("report.html")).doesNotExist();
+  }
+
+  @Test
+  void shouldLinkFromAStoredReportAndASummaryBackToAllRuns() throws Exception {
+    String stored = "<p class=\"eyebrow\">Pass · $1</p>";
+    Path run = Files.createDirectories(directory.resolve("log/a run"));
+    Files.writeString(run.resolve("report.html"), stored);
+    Files.writeString(directory.resolve("index.html"), stored);
+    try (StoreServer server = StoreServer.start(directory, 0)) {
+      assertThat(get(server, "log/a%20run/report.html").body())
+          .contains("href=\"./../../\">All runs", "Pass · $1");
+      assertThat(get(server, "index.html").body()).contains("href=\"./\">All runs");
+    }
+    assertThat(run.resolve("report.html")).hasContent(stored);
   }
 
   @Test
