@@ -12,6 +12,8 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.Results;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.QueueOffset;
 import org.ordeal.reports.timeline.HistorySummary.RoleSpan;
@@ -42,6 +44,14 @@ record AnomalyStory(int number, Anomaly anomaly, List<FaultRecord> faults, List<
 
   public AnomalyKind kind() {
     return anomaly.kind();
+  }
+
+  /** Returns whether it is one of the answers that {@link Results#staleReads} counts. */
+  public boolean isStaleRead() {
+    ObservedState state = anomaly.details().observed();
+    return kind() == AnomalyKind.STALE_READ
+        || state == ObservedState.STALE
+        || state == ObservedState.BEHIND_FOLLOWER;
   }
 
   /** Returns when it showed, or when its missing message was acknowledged; -1 if not known. */

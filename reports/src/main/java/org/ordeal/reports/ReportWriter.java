@@ -74,6 +74,7 @@ public final class ReportWriter {
                     file,
                     decoded == null ? HistorySource.of(file) : decoded,
                     page.run().results().faults(),
+                    page.rounds(),
                     page.places(),
                     page.focusSeconds()))
         .orElseGet(() -> HistorySummary.none("This run left no history."));

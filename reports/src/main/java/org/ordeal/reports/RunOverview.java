@@ -1,6 +1,5 @@
 package org.ordeal.reports;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,9 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.GuaranteeStatus;
 import org.ordeal.history.Results;
-import org.ordeal.model.run.ShellWords;
-import org.ordeal.model.store.RunDirectory;
-import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.KeyFact;
 
@@ -28,9 +24,14 @@ record RunOverview(RunFiles run, List<String> observations) {
   public List<KeyFact> facts() {
     List<KeyFact> facts = new ArrayList<>();
     facts.add(new KeyFact("Lost", lost(), run.results().missingMessages() > 0 ? "lost" : "counts"));
+    long stale = run.results().staleReads();
+    if (stale > 0) {
+      String text = Figures.count(stale) + ", so the history is not linearizable";
+      facts.add(new KeyFact("Stale reads", text, "stale-reads"));
+    }
     if (!observations.isEmpty()) {
-      String all = run.info().named(String.join(" ", observations));
-      facts.add(new KeyFact("Also seen", all, "observations"));
+      List<String> all = observations.stream().map(run.info()::named).toList();
+      facts.add(KeyFact.of("Also seen", all, "observations"));
     }
     facts.add(new KeyFact("Settings", String.join(", ", run.info().settings()), "setting"));
     facts.add(new KeyFact("Not tested", String.join("; ", untested()), "checks"));
@@ -78,28 +79,11 @@ record RunOverview(RunFiles run, List<String> observations) {
         : "did not run";
   }
 
-  /**
-   * Returns the file in the run's directory that {@code --spec} repeats it from: empty for the
-   * directory itself, null if there is none. A simulation repeats from its seed, a real run from
-   * the times of its faults.
-   */
-  public @Nullable String repeatFrom() {
-    RunDirectory directory = new RunDirectory(run.directory());
-    if (run.info().run().audit() != null) {
-      return null;
-    }
-    if (!run.info().simulated() && Files.isRegularFile(directory.executed())) {
-      return "";
-    }
-    return Files.isRegularFile(directory.file(SpecFile.NAME)) ? SpecFile.NAME : null;
-  }
-
-  /** Returns the argument of {@code --spec}, relative to the working directory if it lies there. */
-  public String repeatPath() {
-    Path here = Path.of("").toAbsolutePath();
-    Path path = run.directory().toAbsolutePath().resolve(String.valueOf(repeatFrom())).normalize();
-    String shown = (path.startsWith(here) ? here.relativize(path) : path).toString();
-    return ShellWords.quoted(shown.isEmpty() ? "." : shown);
+  /** Returns null for an audit, and for a run that lacks the file from which it repeats. */
+  public @Nullable RepeatSpec repeat() {
+    return run.info().run().audit() == null
+        ? RepeatSpec.of(run.directory(), run.info().simulated()).orElse(null)
+        : null;
   }
 
   /** Returns a relative link to the summary of the command that made the run; empty for none. */

@@ -26,6 +26,9 @@ import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.QueueOffset;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunEvidence.Round;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.AnomalyStory.StoryStep;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.ChartSeries;
@@ -43,6 +46,7 @@ record RunPage(RunFiles run, LostMessages lost, boolean listed) {
 
   private static final int MAX_REASON = 360;
   private static final int MAX_ANOMALIES = 60;
+  private static final long MIN_RECOVERY_NANOS = 500_000_000;
   private static final int FOCUS_SECONDS = 3;
   private static final List<String> FILES =
       List.of(
@@ -119,8 +123,21 @@ record RunPage(RunFiles run, LostMessages lost, boolean listed) {
     return "%s %s: %s".formatted(word, numbers, run.info().named(names));
   }
 
-  public long longestOutageNanos() {
-    return WritesAfterFault.longestNanos(run.results());
+  /** Returns whether the nodes of a fault took a noticeable time to return after it was lifted. */
+  public boolean hasRecovery(FaultRecord fault) {
+    return fault.endNanos() != null
+        && fault.lastNanos() - fault.healingNanos() >= MIN_RECOVERY_NANOS;
+  }
+
+  public String worstOutage() {
+    return WritesAfterFault.worstOfRun(run.results());
+  }
+
+  /** Returns the rounds of a series; none for another run, or if its evidence is gone. */
+  List<Round> rounds() {
+    return RunFiles.tryRead(new RunDirectory(run.directory())::evidence)
+        .flatMap(evidence -> evidence.map(RunEvidence::rounds))
+        .orElse(List.of());
   }
 
   /** Returns the files that the run has left beside the page. */

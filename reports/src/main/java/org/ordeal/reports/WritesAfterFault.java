@@ -1,11 +1,13 @@
 package org.ordeal.reports;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Results.Unavailability.Window;
@@ -25,6 +27,8 @@ public record WritesAfterFault(
     FaultRecord fault, boolean resumed, long nanos, boolean waitedForHealing, String description) {
 
   private static final long SECOND = 1_000_000_000L;
+
+  private static final String UNENDED = "did not end";
 
   /** A shorter window is one refused send among others that succeed. */
   private static final long MIN_OUTAGE = SECOND / 10;
@@ -49,21 +53,29 @@ public record WritesAfterFault(
         .reduce(end + GRACE_PERIOD, Math::min);
   }
 
-  private static WritesAfterFault of(
-      FaultRecord fault, List<FaultRecord> all, List<Unavailability> outages) {
-    long effect = fault.effectNanos();
+  /** Returns a test for the windows that belong to a fault, as far as they follow its effect. */
+  private static Predicate<Window> windowsOf(FaultRecord fault, List<FaultRecord> all) {
     long until = until(fault, all);
     // The next fault's window opens a little before that fault, with the sends that it cuts off.
     long next =
         all.stream().anyMatch(one -> one.startNanos() == until)
-            ? Math.max(effect + SECOND, until - SECOND)
+            ? Math.max(fault.effectNanos() + SECOND, until - SECOND)
             : until;
-    Predicate<Window> own =
-        one -> one.fromNanos() < until && (one.toNanos() <= until || one.fromNanos() <= next);
+    return window ->
+        window.toNanos() > fault.effectNanos()
+            && window.fromNanos() < until
+            && (window.toNanos() <= until || window.fromNanos() <= next);
+  }
+
+  private static WritesAfterFault of(
+      FaultRecord fault, List<FaultRecord> all, List<Unavailability> outages) {
+    long effect = fault.effectNanos();
+    Predicate<Window> own = windowsOf(fault, all);
     Window whole = longest(outages.stream().filter(one -> one.key().equals("*")), effect, own);
     long nanos = whole.nanos();
     long healing = fault.healingNanos();
-    boolean waited = !whole.unended() && waitsForHealing(whole, fault);
+    boolean waited =
+        !whole.unended() && waitsForHealing(whole, fault) && !isOutlasted(fault, whole, all);
     String description;
     if (whole.unended()) {
       description = "writes did not resume in the remaining " + time(nanos) + " of the load";
@@ -98,23 +110,42 @@ public record WritesAfterFault(
         && healing < outage.toNanos();
   }
 
+  /** Writes that resumed while a kill still kept the same node down have waited for no healing. */
+  private static boolean isOutlasted(FaultRecord fault, Window outage, List<FaultRecord> all) {
+    return all.stream()
+        .filter(other -> other.acted() && !Collections.disjoint(other.nodes(), fault.nodes()))
+        .filter(other -> other.traits().has(Trait.ENDS_PROCESS))
+        .anyMatch(
+            other ->
+                other.startNanos() < fault.healingNanos()
+                    && outage.toNanos() < other.healingNanos());
+  }
+
   /**
-   * Returns the longest time in which no queue took writes, without the time for which Ordeal kept
-   * up a fault that the writes waited for.
+   * Returns the {@linkplain #worst(List) worst} outage of a run, in the words of its fault's card.
+   * An outage that no fault has caused counts with its whole length.
    */
-  public static long longestNanos(Results results) {
-    return results.unavailability().stream()
-        .filter(one -> one.key().equals("*"))
-        .flatMap(one -> one.windows().stream())
-        .mapToLong(
-            outage ->
-                outage.toNanos()
-                    - results.faults().stream()
-                        .filter(fault -> waitsForHealing(outage, fault))
-                        .mapToLong(FaultRecord::healingNanos)
-                        .reduce(outage.fromNanos(), Math::max))
-        .max()
-        .orElse(0);
+  public static String worstOfRun(Results results) {
+    return worstOfRun(results.faults(), results.unavailability());
+  }
+
+  static String worstOfRun(List<FaultRecord> faults, List<Unavailability> outages) {
+    List<WritesAfterFault> ofFaults = of(faults, outages);
+    var owners = faults.stream().map(fault -> windowsOf(fault, faults)).toList();
+    Predicate<Window> ofNoFault = window -> owners.stream().noneMatch(owner -> owner.test(window));
+    Window other = longest(outages.stream().filter(queue -> queue.key().equals("*")), 0, ofNoFault);
+    boolean faultIsWorse =
+        ofFaults.stream()
+            .anyMatch(
+                outage ->
+                    !outage.resumed || outage.waitedForHealing || outage.nanos >= other.nanos());
+    if (other.unended()) {
+      return UNENDED;
+    }
+    if (faultIsWorse || outages.isEmpty()) {
+      return worst(ofFaults);
+    }
+    return other.nanos() == 0 ? "none" : time(other.nanos());
   }
 
   /** Returns when the writes resumed, if the outage began with the fault. */
@@ -136,7 +167,7 @@ public record WritesAfterFault(
 
   private String brief() {
     if (!resumed) {
-      return "did not end";
+      return UNENDED;
     }
     return waitedForHealing ? "until lifted + " + time(nanos) : nanos == 0 ? "none" : time(nanos);
   }

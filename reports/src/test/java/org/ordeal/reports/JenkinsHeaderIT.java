@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,13 +19,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.reports.summary.SummaryAnswer;
 import org.ordeal.reports.summary.SummaryRow.RowStatus;
+import org.ordeal.reports.summary.SummaryRun;
 import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.reports.summary.SummaryWriter;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads pages in Chromium under the header that Jenkins gives archived files by default. */
 @Timeout(400)
@@ -54,8 +58,11 @@ final class JenkinsHeaderIT {
   @ParameterizedTest
   @ValueSource(ints = {1280, 390})
   void shouldHaveTheWholeAnswerOfASummaryOnTheFirstScreen(int width) throws Exception {
-    assertThat(inspect("index.html", width, "[shown('h1'), shown('.answer'), facts(), fits()]"))
-        .contains("seen true,true,Lost,Latency,Settings,Not tested,Knossos,Runs,true.");
+    assertThat(
+            inspect(
+                "index.html", width, "[shown('h1'), shown('.answer'), facts(), fits(), whole()]"))
+        .contains(
+            "seen true,true,Lost,Linearizable,Latency,Settings,Not tested,Knossos,Runs,true,true.");
   }
 
   @ParameterizedTest
@@ -77,13 +84,21 @@ final class JenkinsHeaderIT {
         List.of(
             "controller mode, master and slave, more than one group",
             "clock-skew, disk-full, disk-loss, failed syncs, damaged files, rolling upgrades",
-            "transactions, timers, POP consumers, gRPC clients, access control and TLS");
+            "transactions, timers, POP consumers, gRPC clients, access control and TLS",
+            "the faults " + "one-of-many, ".repeat(80));
+    ObjectNode stale = SampleRun.JSON.valueToTree(rows.runs().getFirst().results());
+    ObjectNode check = stale.withObject("/checks/linearizability").put("check", "linearizable-log");
+    check.withObject("/counts").put(Results.STALE_READS, 11);
+    Results results = SampleRun.JSON.treeToValue(stale, Results.class);
+    Path run = rows.runs().getFirst().directory();
     return new Summary(
             "policy chaos on Apache RocketMQ 5.5.1",
             Verdict.FAIL,
             "The gate is closed: 1 of 8 guarantees is broken.",
             rows.rows(),
-            rows.runs(),
+            List.of(
+                new SummaryRun(run, "dledger", "ASYNC_FLUSH", "process", results),
+                rows.runs().getLast()),
             List.of(new SummarySection("Not tested", SectionStyle.NOT_TESTED, untested)))
         .withAnswers(
             List.of(
@@ -101,7 +116,8 @@ final class JenkinsHeaderIT {
                 List.of(
                     "flushDiskType=SYNC_FLUSH", "enableDLegerCommitLog=true", "inSyncReplicas=1")))
         .withKnossos(
-            List.of("Knossos agrees with Ordeal's engine: 4,210 operations are linearizable."));
+            Collections.nCopies(
+                3, "Knossos did not run, so only one engine checked linearizability."));
   }
 
   /** The header forbids scripts, so a page without it looks into a frame of the same origin. */
@@ -120,6 +136,8 @@ final class JenkinsHeaderIT {
           const facts = () => [...page.querySelectorAll(".key-facts > div")]
             .filter(one => one.getBoundingClientRect().bottom < 700).map(one => one.firstChild.innerText);
           const fits = () => page.documentElement.scrollWidth <= page.documentElement.clientWidth;
+          const whole = () => [...page.querySelectorAll(".key-facts dd")]
+            .every(fact => fact.scrollHeight <= fact.clientHeight + 1 && !/(…|\\.\\.\\.)/.test(fact.innerText));
           document.title = "seen " + %s + ".";
         }</script>
         """

@@ -15,6 +15,8 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
 import tools.jackson.databind.JsonNode;
@@ -171,16 +173,54 @@ final class ReportInChromiumIT {
     assertThat(seen.path("hidden").asInt()).isZero();
   }
 
-  @Test
-  void shouldFilterTheRunsOfAStore() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1366, 500})
+  void shouldFilterTheRunsOfAStoreByThePagesOwnWords(int width) throws Exception {
     for (Verdict verdict : Verdict.values()) {
-      new SampleRun(verdict, 1, 60, "").write(scratch.resolve("store/run-" + verdict.exitCode()));
+      Path run = scratch.resolve("store/failed-sync-" + verdict.exitCode());
+      new SampleRun(verdict, 1, 60, "").write(run);
     }
+    Files.writeString(Files.createDirectory(scratch.resolve("cut")).resolve("run.json"), "{");
     Path index = Files.writeString(scratch.resolve("runs.html"), StoreIndex.page(scratch));
     JsonNode seen =
-        play(index, "?filter=dledger+-unknown+-pass", 500, "seen.rows = text('.runs tbody');");
+        play(
+            index,
+            "?filter=dledger+-unknown+-pass",
+            width,
+            """
+        seen.rows = text(".runs tbody");
+        seen.found = text(".reason").match(/\\d+ (?!runs)[a-z ]+/g).map(part => {
+          find("#run-filter").value = part.replace(/\\d+ /, "");
+          find("#run-filter").dispatchEvent(new Event("input"));
+          return part + ": " + text("#run-count");
+        }).join(", ");
+        """);
 
-    assertThat(seen.path("rows").asString()).startsWith("Fail").containsOnlyOnce("store/run-");
+    assertThat(seen.path("rows").asString()).startsWith("Fail").containsOnlyOnce("store/failed-");
+    assertThat(seen.path("found").asString())
+        .isEqualTo(
+            "1 failed: 1 of 4, 1 unknown: 1 of 4, 1 passed: 1 of 4, 1 without results: 1 of 4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1366, 500})
+  void shouldLeadFromTheHeaderToAStaleRead(int width) throws Exception {
+    String page = ReportWriter.page(Path.of("../harness/verdict/src/test/findings/lagging-master"));
+    JsonNode seen =
+        play(
+            Files.writeString(scratch.resolve("report.html"), page),
+            width,
+            """
+        const target = link => find(link.getAttribute("href"));
+        const note = target([...document.querySelectorAll("header a")].find(link => link.innerText === "Stale reads"));
+        seen.note = note.innerText;
+        seen.example = target(note.querySelector("a")).querySelector("summary").innerText;
+        seen.fits = document.documentElement.scrollWidth <= document.documentElement.clientWidth;
+        """);
+
+    assertThat(seen.path("note").asString()).startsWith("91 stale reads");
+    assertThat(seen.path("example").asString()).startsWith("Stale read");
+    assertThat(seen.path("fits").asBoolean()).isTrue();
   }
 
   /** Prints the times, and asserts the sizes on which they depend. */

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.DefectMatch;
@@ -66,6 +68,23 @@ final class ReportPageTest {
               case UNKNOWN -> "This run proves nothing";
             })
         .contains(sample.results().reason().replace("'", "&#39;").replace(">", "&gt;"));
+  }
+
+  @Test
+  void shouldShowTheRecoveryApartFromTheLengthOfAFault() throws Exception {
+    SampleRun sample = new SampleRun(Verdict.PASS, 1, 60, "");
+    Path run = sample.write(scratch.resolve("run"));
+    ObjectNode results = SampleRun.JSON.valueToTree(sample.results());
+    ObjectNode fault = results.withObject("/faults/1").put("endNanos", 57_200_000_000L);
+    fault
+        .withArray("evidence")
+        .addPOJO(new Evidence(35_800_000_000L, "n1", "healing", Fact.HEALING));
+    SampleRun.JSON.writeValue(run.resolve("results.json").toFile(), results);
+
+    assertThat(page(run))
+        .containsPattern("34[.0]* s until 35.8\\d* s; recovery until 57.2")
+        .containsOnlyOnce("recovery until")
+        .containsOnlyOnce("recovery from partition");
   }
 
   @Test

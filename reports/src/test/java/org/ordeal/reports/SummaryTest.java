@@ -204,6 +204,62 @@ class SummaryTest {
   }
 
   @Test
+  void shouldGiveEachGroupOfLatenciesItsOwnHeadingAndLinks() throws IOException {
+    SummaryRun plain = run("plain", Flush.SYNC, info -> info, 2);
+    SummaryRun boxed =
+        run(
+            "boxed",
+            Flush.SYNC,
+            _ -> new SampleRun(Verdict.PASS, 1, 60, "").info(Flush.SYNC, "container"),
+            2);
+    SummaryRun kill = run("kill", Flush.ASYNC, info -> info, 1);
+    SummaryWriter writer = writer(plain, boxed, kill);
+
+    assertThat(writer.lines())
+        .filteredOn(line -> line.startsWith("Latency ("))
+        .map(line -> line.replaceFirst(".*cold JVMs; ", ""))
+        .containsExactly(
+            "as processes, not in containers; under kill, partition):",
+            "as processes, not in containers; under kill):",
+            "in containers, started by Testcontainers):");
+    assertThat(writer.write(store))
+        .content()
+        .contains(
+            "\"./plain\">run 1 (SYNC_FLUSH)",
+            "\"./boxed\">run 1 (SYNC_FLUSH)",
+            "\"./kill\">run 1 (ASYNC_FLUSH)");
+  }
+
+  @Test
+  void shouldPutAdviceAndACommandBesideAFailedRowAndACauseBesideAGreenOne() throws IOException {
+    Summary summary = sample(store, "x", RowStatus.FAIL, RowStatus.PASS, RowStatus.INHERITED);
+    Files.writeString(store.resolve("a run/executed.json"), "{}");
+    new SummaryWriter(summary).write(store);
+
+    for (String file : List.of("index.html", "summary.md")) {
+      assertThat(store.resolve(file))
+          .content()
+          .containsPattern(
+              "(?s)FAIL.*What to do.*Repeat it: ordeal run [^<]*spec [^<]*a run.*run 1 .*fail"
+                  + ".*INHERITED.*PASS.*Run 1 failed, [^<]*: 3 of 35,241 acknowledged")
+          .containsOnlyOnce("Repeat it")
+          .containsOnlyOnce("Run 1 failed");
+    }
+  }
+
+  @Test
+  void shouldSayEachThingOfTheFirstScreenOnceAndWhole() throws IOException {
+    String page = Files.readString(new SummaryWriter(JenkinsHeaderIT.gate(store)).write(store));
+    String header = page.substring(0, page.indexOf("</header>"));
+
+    assertThat(page).containsOnlyOnce("Knossos did not run").containsOnlyOnce("inSyncReplicas=1");
+    assertThat(header)
+        .contains("rolling upgrades; and 2 more below", "ASYNC_FLUSH: no, 11 stale reads")
+        .doesNotContain("2 pass", "transactions");
+    assertThat(page).contains("2 pass", "access control and TLS");
+  }
+
+  @Test
   void shouldShowNoLatencyOfARunThatOnlyHoldsTheBroker() throws IOException {
     SummaryRun run = run("holds", Flush.SYNC, info -> info, 1);
     ObjectNode results = SampleRun.JSON.valueToTree(run.results());

@@ -74,6 +74,43 @@ final class WritesAfterFaultTest {
     assertThat(WritesAfterFault.worst(outages)).isEqualTo("until lifted + 2.3 s");
   }
 
+  /** The kill lasts until 16 s. */
+  @ParameterizedTest
+  @CsvSource({"n0, 6 s", "n1, until lifted + 4 s"})
+  void shouldNotSayThatWritesWaitedForAPartitionWhoseNodeIsStillDown(String node, String worst) {
+    FaultRecord partition =
+        new FaultRecord(
+            "partition",
+            SampleFaults.traits("partition", Map.of()),
+            FaultTarget.LEADER,
+            List.of(node),
+            Map.of(),
+            9_000 * MILLI,
+            11_000 * MILLI,
+            true,
+            List.of(),
+            Map.of());
+    var outage = new Unavailability("*", 0, 0, List.of(new Window(9_000 * MILLI, 15_000 * MILLI)));
+
+    assertThat(WritesAfterFault.worstOfRun(List.of(partition, kill(10_000)), List.of(outage)))
+        .isEqualTo(worst);
+  }
+
+  /** The kill takes effect at 10.4 s, and the first send fails a little later. */
+  @ParameterizedTest
+  @CsvSource({"1000, 4.7 s", "6000, 6 s"})
+  void shouldGiveARunTheOutageOfItsWorstCardOrALongerOneWithoutAFault(long before, String worst) {
+    List<Window> windows =
+        List.of(new Window(0, before * MILLI), new Window(10_870 * MILLI, 15_100 * MILLI));
+    var outages = List.of(new Unavailability("*", 0, 0, windows));
+    List<FaultRecord> faults = List.of(kill(10_000));
+
+    assertThat(WritesAfterFault.worst(WritesAfterFault.of(faults, outages))).isEqualTo("4.7 s");
+    assertThat(WritesAfterFault.worstOfRun(faults, outages)).isEqualTo(worst);
+    assertThat(WritesAfterFault.worstOfRun(List.of(), outages)).isIn("4.2 s", "6 s");
+    assertThat(WritesAfterFault.worstOfRun(faults, List.of())).isEqualTo("not measured");
+  }
+
   private static FaultRecord kill(long at) {
     return new FaultRecord(
         "kill",

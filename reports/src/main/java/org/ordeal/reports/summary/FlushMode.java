@@ -68,7 +68,7 @@ record FlushMode(String cluster, String flush, List<Results> runs) {
   }
 
   /** A check passes if its anomalies are waived, but its history is not linearizable. */
-  private String linearizable() {
+  String linearizable() {
     List<CheckResult> checks = runs.stream().flatMap(FlushMode::linearizability).toList();
     if (checks.isEmpty()) {
       return "not checked";
@@ -78,16 +78,20 @@ record FlushMode(String cluster, String flush, List<Results> runs) {
         || checks.stream()
             .anyMatch(one -> !one.violations().isEmpty() || !one.waived().isEmpty())) {
       long stale = total(Results::staleReads);
-      return (stale == 0 ? "no" : "not linearizable: " + Plurals.counted(stale, "stale read"))
+      return (stale == 0 ? "no" : "no, " + Plurals.counted(stale, "stale read"))
           + (worst == Verdict.PASS ? " (permitted)" : "");
     }
     if (worst == Verdict.UNKNOWN || checks.stream().anyMatch(one -> one.inconclusive() != null)) {
       return "unknown";
     }
-    long checked = runs.stream().filter(run -> linearizability(run).findAny().isPresent()).count();
+    long checked = runs.stream().filter(FlushMode::checksLinearizability).count();
     return checked == runs.size()
         ? "yes"
         : "yes (%d of %d runs checked)".formatted(checked, runs.size());
+  }
+
+  static boolean checksLinearizability(Results run) {
+    return linearizability(run).findAny().isPresent();
   }
 
   private static Stream<CheckResult> linearizability(Results run) {

@@ -13,10 +13,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.model.failure.OrdealException;
-import org.ordeal.model.run.LoadShape;
-import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.FaultEpisode;
 import org.ordeal.reports.Warmth;
@@ -29,55 +25,85 @@ import org.ordeal.reports.timeline.TimeChart;
  * Runs whose times may stand side by side: they have the same cluster, load and warmth, and each
  * has a twin with the same faults in every flush mode of the group. Immutable.
  *
- * @param conditions the load and the warmth, in words
  * @param variants the flush modes of these runs
  * @param latencies by {@link FaultEpisode}, {@link #NO_FAULT} first; a series for each variant.
  *     Those of simulated runs have only an outage
  * @param exposure from the acknowledgement of a message until one disk had it
  */
 record LikeRuns(
-    String cluster,
-    String conditions,
-    Warmth warmth,
+    GroupHeading heading,
+    List<SummaryRun> runs,
     List<String> variants,
     Map<String, List<ChartSeries>> latencies,
     List<ChartSeries> exposure) {
 
   static final String NO_FAULT = "no fault";
 
-  /**
-   * All that changes a latency, beside the flush mode and the faults.
-   *
-   * @param words the part of it that a reader needs
-   * @param rest is only compared
-   */
-  private record LoadConditions(String cluster, String words, Warmth warmth, List<?> rest) {
+  /** The conditions of a group, and the phrases that tell it from groups with the same words. */
+  record GroupHeading(LoadConditions load, List<String> differences) {
+    String withDifferences(String words) {
+      return String.join("; ", SummaryWriter.headed(words, differences));
+    }
+  }
 
-    /** Returns nothing for a run whose description is gone: it is like no other. */
-    static Optional<LoadConditions> of(SummaryRun run) {
-      if (run.simulated()) {
-        return Optional.of(new LoadConditions(run.title(), "virtual time", Warmth.COLD, List.of()));
+  public String cluster() {
+    return heading.load.cluster();
+  }
+
+  /** Returns the load and the warmth in words. No other group of the cluster has the same. */
+  public String conditions() {
+    return heading.withDifferences(heading.load.words());
+  }
+
+  public Warmth warmth() {
+    return heading.load.warmth();
+  }
+
+  /** Runs with equal conditions and with twins in the same flush modes. */
+  private record RunGroup(LoadConditions load, List<SummaryRun> runs) {
+
+    String faults() {
+      String names =
+          runs.stream()
+              .flatMap(run -> run.results().faults().stream())
+              .map(FaultRecord::fault)
+              .distinct()
+              .sorted()
+              .collect(joining(", "));
+      return names.isEmpty() ? "without faults" : "under " + names;
+    }
+
+    /** Returns a phrase for each way in which a group with the same heading differs. */
+    List<String> differences(List<RunGroup> all) {
+      List<RunGroup> rivals = all.stream().filter(this::hasHeadingOf).toList();
+      List<String> phrases = new ArrayList<>();
+      for (int i = 0; i < load.traits().size(); i++) {
+        int trait = i;
+        if (differ(rivals, group -> group.load.phrases().get(trait))) {
+          phrases.add(load.phrases().get(trait));
+        }
       }
-      RunInfo info;
-      try {
-        info = new RunDirectory(run.directory()).info();
-      } catch (OrdealException unreadable) {
-        return Optional.empty();
+      List<RunGroup> left = rivals.stream().filter(this::hasPhrasesOf).toList();
+      if (differ(left, RunGroup::faults)) {
+        phrases.add(faults());
       }
-      LoadSpec load = info.spec().load();
-      LoadShape shape = load.shape();
-      Warmth warmth = Warmth.of(info);
-      String words =
-          "%s, %s operations a second, %s".formatted(load.workload(), load.rate(), warmth.words);
-      List<?> rest =
-          List.of(
-              info.systemDigest(),
-              info.runtime(),
-              shape,
-              load.measuresSpeed(),
-              Optional.ofNullable(load.clients()),
-              Optional.ofNullable(info.setup().disks()));
-      return Optional.of(new LoadConditions(run.title(), words, warmth, rest));
+      left = left.stream().filter(group -> group.faults().equals(faults())).toList();
+      if (left.size() > 1) {
+        phrases.add("group " + (left.indexOf(this) + 1));
+      }
+      return phrases;
+    }
+
+    private boolean hasHeadingOf(RunGroup other) {
+      return load.cluster().equals(other.load.cluster()) && load.words().equals(other.load.words());
+    }
+
+    private boolean hasPhrasesOf(RunGroup other) {
+      return load.phrases().equals(other.load.phrases());
+    }
+
+    private static boolean differ(List<RunGroup> groups, Function<RunGroup, String> phrase) {
+      return groups.stream().map(phrase).distinct().count() > 1;
     }
   }
 
@@ -102,9 +128,11 @@ record LikeRuns(
             .ifPresent(load -> byLoad.computeIfAbsent(load, _ -> new ArrayList<>()).add(run));
       }
     }
-    List<LikeRuns> groups = new ArrayList<>();
+    List<RunGroup> all = new ArrayList<>();
     byLoad.forEach(
-        (load, alike) -> twins(alike).forEach(some -> groups.add(sum(load, some, colours))));
+        (load, alike) -> twins(alike).forEach(some -> all.add(new RunGroup(load, some))));
+    List<LikeRuns> groups = new ArrayList<>();
+    all.forEach(group -> groups.add(sum(group, group.differences(all), colours)));
     groups.sort(
         Comparator.comparing(LikeRuns::cluster)
             .thenComparingInt(group -> -group.variants.size())
@@ -151,7 +179,8 @@ record LikeRuns(
         .collect(joining(" + "));
   }
 
-  private static LikeRuns sum(LoadConditions load, List<SummaryRun> runs, List<String> colours) {
+  private static LikeRuns sum(RunGroup group, List<String> differences, List<String> colours) {
+    List<SummaryRun> runs = group.runs;
     Map<String, List<MeasuredRun>> byMode =
         runs.stream().map(MeasuredRun::of).collect(groupingBy(one -> one.run.flush()));
     List<String> variants = colours.stream().filter(byMode::containsKey).toList();
@@ -178,7 +207,11 @@ record LikeRuns(
             all ->
                 all.stream().allMatch(one -> one.chart().total() == 0 && one.outage().isEmpty()));
     return new LikeRuns(
-        load.cluster, load.words, load.warmth, variants, latencies, each.apply(LikeRuns::exposure));
+        new GroupHeading(group.load, differences),
+        runs,
+        variants,
+        latencies,
+        each.apply(LikeRuns::exposure));
   }
 
   private static ChartSeries beforeFaults(List<MeasuredRun> runs) {
@@ -230,7 +263,11 @@ record LikeRuns(
             all ->
                 all.stream()
                     .map(one -> one.chart().at(50) + " with " + one.label())
-                    .collect(joining(", ", "median ", " (%s)".formatted(warmth.words))));
+                    .collect(
+                        joining(
+                            ", ",
+                            "median ",
+                            " (%s)".formatted(heading.withDifferences(warmth().words)))));
   }
 
   /** Returns a row for each fault and a column for each variant, with their headings. */

@@ -157,7 +157,7 @@ public record Summary(
     return notes;
   }
 
-  private static String place(String runtime) {
+  static String place(String runtime) {
     return switch (runtime) {
       case "process" -> "as processes, not in containers";
       case "container" -> "in containers, started by Testcontainers";

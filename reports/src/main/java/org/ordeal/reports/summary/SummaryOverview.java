@@ -1,9 +1,10 @@
 package org.ordeal.reports.summary;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.ordeal.history.Results;
 import org.ordeal.reports.ReportWriter;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.KeyFact;
@@ -31,36 +32,52 @@ record SummaryOverview(Summary summary, List<LikeRuns> groups, List<RunObservati
   }
 
   public List<KeyFact> facts() {
-    String knossos = String.join(" ", summary.lines(SectionStyle.KNOSSOS));
     List<KeyFact> facts =
         List.of(
             new KeyFact("Lost", lost(), "messages"),
+            new KeyFact("Linearizable", linearizable(), "messages"),
             new KeyFact("Latency", latency(), "latency"),
             lines("Settings", SectionStyle.SETTINGS),
             lines("Not tested", SectionStyle.NOT_TESTED),
-            knossos.isEmpty()
+            summary.lines(SectionStyle.KNOSSOS).isEmpty()
                 ? new KeyFact("Knossos", "did not run", "")
                 : lines("Knossos", SectionStyle.KNOSSOS),
             new KeyFact("Runs", String.join(" ", summary.howTested()), ""),
-            new KeyFact(
+            KeyFact.of(
                 "Also seen",
-                observations.stream().map(RunObservation::sentence).findFirst().orElse(""),
+                observations.stream().map(RunObservation::sentence).distinct().toList(),
                 "observations"));
     return facts.stream().filter(fact -> !fact.text().isEmpty()).toList();
+  }
+
+  /** Returns whether the first screen has all of a section, so that the page need not repeat it. */
+  public boolean shows(SummarySection section) {
+    return switch (section.style()) {
+      case ADVICE -> true;
+      case SETTINGS, NOT_TESTED, KNOSSOS -> KeyFact.showsAll(summary.lines(section.style()));
+      case COMPARISON, LIST, LONG_LIST, PREFORMATTED -> false;
+    };
   }
 
   /** The anchor of a section is its position. */
   private KeyFact lines(String label, SectionStyle style) {
     List<SectionStyle> styles = summary.sections().stream().map(SummarySection::style).toList();
-    String text =
-        summary.lines(style).stream()
-            .map(line -> line.replaceFirst("\\.$", ""))
-            .collect(joining("; "));
-    return new KeyFact(label, text, "section-" + styles.indexOf(style));
+    List<String> lines = summary.lines(style);
+    return KeyFact.of(
+        label, lines, KeyFact.showsAll(lines) ? "" : "section-" + styles.indexOf(style));
   }
 
-  /** Adds up all clusters by flush mode; simulated runs stand apart. */
+  private String linearizable() {
+    return byFlushMode(FlushMode::checksLinearizability, FlushMode::linearizable);
+  }
+
   private String lost() {
+    return byFlushMode(
+        _ -> true, mode -> mode.lost() + " of " + Figures.count(mode.acknowledged()));
+  }
+
+  /** Adds up some runs of all clusters by flush mode; simulated runs stand apart. */
+  private String byFlushMode(Predicate<Results> counted, Function<FlushMode, String> figure) {
     List<String> parts = new ArrayList<>();
     for (boolean simulated : List.of(false, true)) {
       for (String flush : FlushMode.variants(summary.runs())) {
@@ -68,16 +85,11 @@ record SummaryOverview(Summary summary, List<LikeRuns> groups, List<RunObservati
             summary.runs().stream()
                 .filter(run -> run.simulated() == simulated && run.flush().equals(flush))
                 .map(SummaryRun::results)
+                .filter(counted)
                 .toList();
-        FlushMode mode = new FlushMode("", flush, runs);
         if (!runs.isEmpty()) {
-          parts.add(
-              "%s%s: %s of %s"
-                  .formatted(
-                      flush,
-                      simulated ? ", simulated" : "",
-                      mode.lost(),
-                      Figures.count(mode.acknowledged())));
+          String text = figure.apply(new FlushMode("", flush, runs));
+          parts.add("%s%s: %s".formatted(flush, simulated ? ", simulated" : "", text));
         }
       }
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /**
  * Further text of a {@link Summary}, under a heading. Immutable.
  *
+ * @param lines equal lines are kept once, unless they are preformatted
  * @param table shown before the lines; its first row and column are headings; may be empty
  */
 public record SummarySection(
@@ -20,7 +21,7 @@ public record SummarySection(
     ADVICE,
     /** The settings that decide durability, a line for each cluster; on the first screen. */
     SETTINGS,
-    /** Limits of the answer. The first screen has their beginning, and links to the whole list. */
+    /** Limits of the answer. The first screen has the first lines, and links to the others. */
     NOT_TESTED,
     /** The answers of Knossos, or why it gave none; on the first screen. */
     KNOSSOS,
@@ -34,7 +35,8 @@ public record SummarySection(
   }
 
   public SummarySection {
-    lines = List.copyOf(lines);
+    boolean aligned = style == SectionStyle.PREFORMATTED;
+    lines = aligned ? List.copyOf(lines) : lines.stream().distinct().toList();
     table = table.stream().map(List::copyOf).toList();
   }
 

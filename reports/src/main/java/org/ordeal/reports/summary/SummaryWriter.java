@@ -94,6 +94,7 @@ public final class SummaryWriter {
         Map.entry("tables", tables),
         Map.entry("headings", FlushMode.HEADINGS),
         Map.entry("overview", overview),
+        Map.entry("notes", new RowNotes(summary.runs())),
         Map.entry("links", new RunLinks(directory.toRealPath())));
   }
 

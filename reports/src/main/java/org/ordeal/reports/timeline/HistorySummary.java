@@ -34,6 +34,7 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.QueueOffset;
+import org.ordeal.model.run.RunEvidence.Round;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.LogSelection.LogLine;
 
@@ -60,13 +61,18 @@ public final class HistorySummary {
   private final ReplicaContents replicas;
   private final LogSelection errors;
   private final RunObservations observations;
+  private final RoundCounts rounds;
   private long lastWriteNanos;
   private long startNanos = -1;
   private long endNanos;
   private @Nullable String problem;
 
   private HistorySummary(
-      List<FaultRecord> faults, List<QueueOffset> places, Set<Long> focusSeconds) {
+      List<FaultRecord> faults,
+      List<Round> rounds,
+      List<QueueOffset> places,
+      Set<Long> focusSeconds) {
+    this.rounds = new RoundCounts(rounds);
     observations = new RunObservations(faults);
     replicas = new ReplicaContents(places);
     errors = new LogSelection(focusSeconds, MAX_ERROR_CHARACTERS);
@@ -88,7 +94,7 @@ public final class HistorySummary {
 
   /** A summary of nothing, with the reason why. */
   public static HistorySummary none(String why) {
-    HistorySummary summary = new HistorySummary(List.of(), List.of(), Set.of());
+    HistorySummary summary = new HistorySummary(List.of(), List.of(), List.of(), Set.of());
     summary.problem = why;
     return summary;
   }
@@ -103,9 +109,10 @@ public final class HistorySummary {
       Path file,
       HistorySource content,
       List<FaultRecord> faults,
+      List<Round> rounds,
       List<QueueOffset> places,
       Set<Long> focusSeconds) {
-    HistorySummary summary = new HistorySummary(faults, places, focusSeconds);
+    HistorySummary summary = new HistorySummary(faults, rounds, places, focusSeconds);
     try {
       summary.problem = HistoryReader.readAll(content, (line, _) -> summary.add(line)).orElse(null);
     } catch (IOException | RuntimeException e) {
@@ -146,6 +153,7 @@ public final class HistorySummary {
       return;
     }
     observations.add(operation);
+    rounds.add(operation);
     String f = operation.f();
     startNanos = startNanos < 0 ? operation.time() : startNanos;
     if (operation.type() == OperationType.INVOKE) {
@@ -178,6 +186,11 @@ public final class HistorySummary {
               operation.index() + 1,
               Figures.brief(text, 400)));
     }
+  }
+
+  /** Returns the rounds of a series; none if the history could not be read to its end. */
+  public List<CountedRound> rounds() {
+    return problem == null ? rounds.rounds() : List.of();
   }
 
   private void role(Operation operation, RoleChanged change) {

@@ -20,6 +20,11 @@ public record RunTimeline(Results results, HistorySummary history, LatencySummar
         .toList();
   }
 
+  /** Returns the outages without those of the whole cluster. */
+  public List<Unavailability> queueOutages() {
+    return outages().stream().filter(queue -> !queue.key().equals("*")).toList();
+  }
+
   /** Returns the series that the page's script draws, in a new map. */
   public Map<String, Object> data() {
     Map<String, Object> points = new LinkedHashMap<>();

@@ -40,6 +40,7 @@ class HistorySummaryTest {
             History.of(events.iterator()),
             List.of(),
             List.of(),
+            List.of(),
             Set.of());
 
     assertThat(summary.roles())
