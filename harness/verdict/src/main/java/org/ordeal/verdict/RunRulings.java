@@ -177,7 +177,7 @@ final class RunRulings {
                 .anyMatch(
                     one -> one.fails() && info.criteria().checks().contains(one.found().check()));
     if (starvation.explainsUnrecovered(
-        unrecovered, unrecovered.stream().anyMatch(liveness::isUpAndBehind))) {
+        unrecovered, unrecovered.stream().anyMatch(liveness::answersShort))) {
       unrecovered.clear();
     }
     List<String> behind = unrecovered.stream().filter(liveness::isUpAndBehind).toList();

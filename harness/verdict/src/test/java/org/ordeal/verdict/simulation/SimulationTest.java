@@ -102,6 +102,15 @@ class SimulationTest {
     }
   }
 
+  /** The follower misses its recovery, and then answers a starved client with short queues. */
+  @Test
+  void shouldLetNoStarvedClientExcuseAFollowerThatStoppedCopying() throws IOException {
+    Outcome outcome = judge(Scenario.of(5_000_976, Bug.FOLLOWER_STOPS_COPYING));
+
+    assertThat(outcome.verdict).as(outcome.reason).isEqualTo(Verdict.FAIL);
+    assertThat(outcome.named).isTrue();
+  }
+
   @Test
   void shouldWriteTheSameHistoryForTheSameSeed() throws IOException {
     RunDirectory first = new RunDirectory(store.resolve("first"));
