@@ -202,8 +202,8 @@ public final class StoreIndex {
    */
   public static String withLinkBack(String page, String path) {
     int folders = Path.of(path).normalize().getNameCount() - 1;
-    String link = "<a id=\"all-runs\" href=\"./%s\">All runs</a> &middot; ";
-    return page.replaceFirst("<p class=\"eyebrow\">", "$0" + link.formatted("../".repeat(folders)));
+    String link = "<a href=\"./%s\">All runs</a> &middot; ".formatted("../".repeat(folders));
+    return page.replaceFirst("<p class=\"eyebrow\">", "$0" + link);
   }
 
   /** Returns a page with links to the files of a directory, relative to the directory. */
