@@ -111,6 +111,24 @@ class SummaryTest {
     }
   }
 
+  /** The Maven plugin takes a report in which everything is skipped for no pass. */
+  @ParameterizedTest
+  @CsvSource({
+    "NOT_RUN, UNKNOWN, 3, 2",
+    "ACCEPTED, FAIL, 3, 2",
+    "PASS, RARE, 2, 1",
+    "PASS, PASS, 2, 0"
+  })
+  void shouldSkipAnAnswerInJunitThatNeitherPassesNorFails(
+      RowStatus row, RowStatus answer, int tests, int skipped) throws Exception {
+    Element suite = xml(plain(row).withAnswers(List.of(new SummaryAnswer("Hold?", answer, "So."))));
+
+    assertThat(suite.getElementsByTagName("testcase").getLength()).isEqualTo(tests);
+    assertThat(suite.getElementsByTagName("skipped").getLength()).isEqualTo(skipped);
+    assertThat(suite.getAttribute("tests")).isEqualTo(String.valueOf(tests));
+    assertThat(suite.getAttribute("skipped")).isEqualTo(String.valueOf(skipped));
+  }
+
   @Test
   void shouldNotPassUnfinishedOrEmpty() throws Exception {
     assertThat(xml(sample(store, "x", RowStatus.PASS).unfinished("cut")).getAttribute("errors"))

@@ -5,7 +5,11 @@
 {% set errors = summary.rows | where("status=UNKNOWN") | length %}
 {# Build servers show skipped tests as green, so a summary that does not pass needs an error. #}
 {% set extra = (summary.verdict != "PASS" and failures + errors == 0) ? 1 : 0 %}
-<testsuite name="ordeal" tests="{{ (summary.rows | length) + (summary.answers | length) + extra }}" failures="{{ failures }}" errors="{{ errors + extra }}" skipped="{{ summary.rows | where("skipped=true") | length }}">
+{# An answer that neither passes nor fails is skipped. A summary that passes needs a success. #}
+{% set cases = (summary.rows | length) + (summary.answers | length) %}
+{% set skipped = (summary.rows | where("skipped=true") | length) + (summary.answers | length) - failed - (summary.answers | where("status=PASS") | length) %}
+{% set success = (summary.verdict == "PASS" and skipped == cases) ? 1 : 0 %}
+<testsuite name="ordeal" tests="{{ cases + extra + success }}" failures="{{ failures }}" errors="{{ errors + extra }}" skipped="{{ skipped }}">
   <properties>
 {% for section in summary.sections | where("style=SETTINGS") %}{% for line in section.lines %}
     <property name="settings.{{ loop.index + 1 }}" value="{{ line }}"/>
@@ -15,12 +19,16 @@
   <testcase classname="ordeal.summary" name="{{ answer.question }}">
 {% if failed > 0 and answer.status == "FAIL" %}
     <failure message="{{ answer.text }}"/>
+{% elseif answer.status != "PASS" %}
+    <skipped message="{{ answer.text }}"/>
 {% endif %}
     <system-out>{{ answer.text }}</system-out>
   </testcase>
 {% endfor %}
 {% if extra == 1 %}
   <testcase classname="ordeal.summary" name="verdict"><error message="{{ summary.headline }}"/></testcase>
+{% elseif success == 1 %}
+  <testcase classname="ordeal.summary" name="verdict"><system-out>{{ summary.headline }}</system-out></testcase>
 {% endif %}
 {% for row in summary.worstFirst %}
   <testcase classname="ordeal.{{ row.scope is empty ? "summary" : (row.scope | replace({".": "_"})) }}" name="{{ row.name }}">
