@@ -60,7 +60,7 @@ record LikeRuns(
   }
 
   /** Runs with equal conditions and with twins in the same flush modes. */
-  private record RunGroup(LoadConditions load, List<SummaryRun> runs) {
+  private record ComparableRuns(LoadConditions load, List<SummaryRun> runs) {
 
     String faults() {
       String names =
@@ -74,8 +74,8 @@ record LikeRuns(
     }
 
     /** Returns a phrase for each way in which a group with the same heading differs. */
-    List<String> differences(List<RunGroup> all) {
-      List<RunGroup> rivals = all.stream().filter(this::hasHeadingOf).toList();
+    List<String> differences(List<ComparableRuns> all) {
+      List<ComparableRuns> rivals = all.stream().filter(this::hasHeadingOf).toList();
       List<String> phrases = new ArrayList<>();
       for (int i = 0; i < load.traits().size(); i++) {
         int trait = i;
@@ -83,8 +83,8 @@ record LikeRuns(
           phrases.add(load.phrases().get(trait));
         }
       }
-      List<RunGroup> left = rivals.stream().filter(this::hasPhrasesOf).toList();
-      if (differ(left, RunGroup::faults)) {
+      List<ComparableRuns> left = rivals.stream().filter(this::hasPhrasesOf).toList();
+      if (differ(left, ComparableRuns::faults)) {
         phrases.add(faults());
       }
       left = left.stream().filter(group -> group.faults().equals(faults())).toList();
@@ -94,15 +94,16 @@ record LikeRuns(
       return phrases;
     }
 
-    private boolean hasHeadingOf(RunGroup other) {
+    private boolean hasHeadingOf(ComparableRuns other) {
       return load.cluster().equals(other.load.cluster()) && load.words().equals(other.load.words());
     }
 
-    private boolean hasPhrasesOf(RunGroup other) {
+    private boolean hasPhrasesOf(ComparableRuns other) {
       return load.phrases().equals(other.load.phrases());
     }
 
-    private static boolean differ(List<RunGroup> groups, Function<RunGroup, String> phrase) {
+    private static boolean differ(
+        List<ComparableRuns> groups, Function<ComparableRuns, String> phrase) {
       return groups.stream().map(phrase).distinct().count() > 1;
     }
   }
@@ -128,9 +129,9 @@ record LikeRuns(
             .ifPresent(load -> byLoad.computeIfAbsent(load, _ -> new ArrayList<>()).add(run));
       }
     }
-    List<RunGroup> all = new ArrayList<>();
+    List<ComparableRuns> all = new ArrayList<>();
     byLoad.forEach(
-        (load, alike) -> twins(alike).forEach(some -> all.add(new RunGroup(load, some))));
+        (load, alike) -> twins(alike).forEach(some -> all.add(new ComparableRuns(load, some))));
     List<LikeRuns> groups = new ArrayList<>();
     all.forEach(group -> groups.add(sum(group, group.differences(all), colours)));
     groups.sort(
@@ -179,7 +180,8 @@ record LikeRuns(
         .collect(joining(" + "));
   }
 
-  private static LikeRuns sum(RunGroup group, List<String> differences, List<String> colours) {
+  private static LikeRuns sum(
+      ComparableRuns group, List<String> differences, List<String> colours) {
     List<SummaryRun> runs = group.runs;
     Map<String, List<MeasuredRun>> byMode =
         runs.stream().map(MeasuredRun::of).collect(groupingBy(one -> one.run.flush()));
