@@ -179,7 +179,8 @@ public final class Gate {
 
   /**
    * Returns what the baseline has shown with the settings of a rule, and under no other faults than
-   * the rule's. Runs whose faults are no rows, such as drawn trials, have settings of their own.
+   * the rule's. A result of another command may have had another load, and does not count. Runs
+   * whose faults are no rows, such as drawn trials, have settings of their own.
    */
   private RuleEvidence evidence(String rule, KindSymptom shown) {
     if (shown.symptom().fault().equals(Symptom.ANY_FAULT)) {
@@ -194,7 +195,7 @@ public final class Gate {
     String cluster = Objects.requireNonNull(witnesses.get(shown)).id().cluster();
     List<TryResult> tries =
         baseline.of(kinds).stream()
-            .filter(made -> made.id().cluster().equals(cluster))
+            .filter(made -> made.id().number() >= 0 && made.id().cluster().equals(cluster))
             .filter(
                 made -> made.faults().stream().map(FaultTrials::fault).allMatch(faults::contains))
             .toList();

@@ -227,22 +227,29 @@ class BuildComparisonTest {
   /** The candidate loses once, under fault 1. A try of the baseline has lost as many before. */
   @ParameterizedTest
   @CsvSource({
-    "r 0 simulated, fault 0, dledger sync, ON_MINORITY, 40, RARE",
-    "r 0 simulated, fault 0, dledger sync, ON_MINORITY, 10, BROKEN",
-    "r 0 simulated, fault 0, dledger sync, ON_NO_DISK, 40, BROKEN",
-    "r 0 simulated, fault 0, single sync, ON_MINORITY, 40, BROKEN",
-    "r 0 simulated, disk-error, dledger sync, ON_MINORITY, 40, BROKEN",
-    "other 0 simulated, fault 0, dledger sync, ON_MINORITY, 40, BROKEN",
-    "of another policy, fault 0, dledger sync, ON_MINORITY, 40, BROKEN"
+    "r 0 simulated, 0, fault 0, dledger sync, ON_MINORITY, 40, RARE",
+    "r 0 simulated, 0, fault 0, dledger sync, ON_MINORITY, 10, BROKEN",
+    "r 0 simulated, 0, fault 0, dledger sync, ON_NO_DISK, 40, BROKEN",
+    "r 0 simulated, 0, fault 0, single sync, ON_MINORITY, 40, BROKEN",
+    "r 0 simulated, 0, disk-error, dledger sync, ON_MINORITY, 40, BROKEN",
+    "r 0 simulated, -1, fault 0, dledger sync, ON_MINORITY, 40, BROKEN",
+    "other 0 simulated, 0, fault 0, dledger sync, ON_MINORITY, 40, BROKEN",
+    "of another policy, 0, fault 0, dledger sync, ON_MINORITY, 40, BROKEN"
   })
   void shouldExcuseALossOnlyByALikeLossOfItsRule(
-      String kind, String fault, String cluster, LossPlace place, long size, Standing standing) {
+      String kind,
+      int number,
+      String fault,
+      String cluster,
+      LossPlace place,
+      long size,
+      Standing standing) {
     FakeGate gate = new FakeGate(1).ruleWithFaults("r", 2, 0).ruleWithFaults("other", 1, 0);
     Occurrence earlier =
         new Occurrence(new Symptom(fault, "lost", "", place, Harm.PLAIN_LOSS), size, "");
     gate.baseline.add(
         new TryResult(
-            new TryId(kind, cluster, -1, 1, "1970-01-01T00:00:00Z", "old"),
+            new TryId(kind, cluster, number, 1, "1970-01-01T00:00:00Z", "old"),
             TryState.COMPLETE,
             "",
             "",

@@ -1,16 +1,20 @@
 package org.ordeal.suite.policy;
 
+import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.GuaranteeKind;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Profile;
 import org.ordeal.model.configuration.Secrets;
@@ -238,12 +242,25 @@ public record Scope(
         && cluster.flush() == own.flush()
         && cluster.groupSize() == size
         && Secrets.hidden(cluster.settings()).equals(Secrets.hidden(own.settings()))
+        && (!ofFiles || durabilityOfFiles(cluster).equals(durabilityOfFiles(own)))
         && (runtimes.isEmpty() || runtimes.contains(cluster.runtime()))
         && workload.stream().allMatch(stored.load().workload()::equals)
         && entry.size("rate").stream().allMatch(rate -> rate.equals(stored.load().rate()))
         && entry.size("clients").stream()
             .allMatch(clients -> clients.equals(stored.load().clients()))
         && entry.size("nameservers").stream().allMatch(count -> count == cluster.nameServers());
+  }
+
+  /** Returns the settings that decide durability in each node's file. A slave's may differ. */
+  private static Set<Map<String, String>> durabilityOfFiles(Servers cluster) {
+    return cluster.files().values().stream()
+        .<Map<String, String>>map(
+            file ->
+                Maps.filterKeys(
+                    file.properties(),
+                    key ->
+                        key.equals("flushDiskType") || Configuration.DURABILITY_KEYS.contains(key)))
+        .collect(Collectors.toSet());
   }
 
   /** Reads the key {@code faults}, and replaces each class by its members in a cluster. */

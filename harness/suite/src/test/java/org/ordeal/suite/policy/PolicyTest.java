@@ -6,11 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.NodeFile;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 
 class PolicyTest {
 
@@ -57,5 +65,21 @@ class PolicyTest {
     try (Stream<Path> policies = Files.list(Path.of("..", "policies"))) {
       assertThat(policies.map(Policy::read)).isNotEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SYNC_FLUSH, true", "ASYNC_FLUSH, false"})
+  void shouldCountAStoredRunOfFilesOnlyIfItsSlaveIsAsDurable(String flush, boolean fits) {
+    Scope scope = Policy.parse("p", "guarantees: [{like: conf}]").rules().getFirst().scope();
+    RunSpec stored = RunSpec.of("durability").withCluster(withSlave(flush));
+
+    assertThat(scope.fits(stored, withSlave("SYNC_FLUSH"))).isEqualTo(fits);
+  }
+
+  private static Servers withSlave(String flush) {
+    Function<String, NodeFile> file =
+        mode -> new NodeFile("a", "", Map.of("flushDiskType", mode), Map.of(), List.of());
+    return Servers.of(Topology.SYNC_MASTER, Flush.SYNC)
+        .withFiles(Map.of("n0", file.apply("SYNC_FLUSH"), "n1", file.apply(flush)), false);
   }
 }
