@@ -32,7 +32,7 @@ class ApacheOracleIT {
   @MethodSource("stores")
   void shouldAgreeWithARealBroker(String version, StoreMode mode, @TempDir Path directory)
       throws Exception {
-    long seed = Long.getLong("ordeal.seed", 1);
+    long seed = Long.getLong("ordeal.seed", 2);
     Random random = new Random(31 * seed + (version + mode).hashCode());
     try (ApacheOracle oracle = new ApacheOracle(version, mode, directory)) {
       var disagreements = oracle.disagreements(Integer.getInteger("ordeal.damages", 4), random);

@@ -60,7 +60,7 @@ public final class TrialProgram {
       return only(TrialAnswer.REFUSED, "it cannot save " + unsaved.get());
     }
     broker.deliverAll();
-    new QueueReader(broker.store()).readInto(answer);
+    new TrialConsumer(broker.store()).readInto(answer);
     return answer;
   }
 

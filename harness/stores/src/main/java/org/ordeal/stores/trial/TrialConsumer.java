@@ -16,7 +16,7 @@ import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
  * Pulls all queues of a started store as a consumer does. The queue that is furthest back in the
  * log is pulled next, so that a log which exceeds the memory is read from the disk only once.
  */
-final class QueueReader {
+final class TrialConsumer {
   private static final int BATCH = 128;
 
   private static final class Cursor {
@@ -42,7 +42,7 @@ final class QueueReader {
   private final Reflected store;
   private final Map<String, OffsetRanges> delivered = new HashMap<>();
 
-  QueueReader(Reflected store) {
+  TrialConsumer(Reflected store) {
     this.store = store;
   }
 
