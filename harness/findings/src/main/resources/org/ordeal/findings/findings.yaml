@@ -2041,6 +2041,10 @@
         match: [{misplaced: true}, {anomaly: divergence, observed: absent}]
         trace: Build consume queue repeatedly
         fault: {effects: [ends-process], hits: FAIL_OVER, lasts: true}
+      - anomalies: [garbled-answer] # a revived entry points into the middle of another record
+        beside: damaged-store
+        trace: 'AutoSwitchHAClient - truncate dirty files to \d+'
+        fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true, onNode: true}
       - anomalies: [damaged-store] # a truncation leaves the entries of earlier messages alone
         match: [{store: wrong-entry}]
         trace: '(?:AutoSwitchHAClient - truncate dirty files to |main - maxPhyOffsetOfConsumeQueue\((\d+)\) >= processOffset\((?!\1\)))(?<position>\d{1,18})'
