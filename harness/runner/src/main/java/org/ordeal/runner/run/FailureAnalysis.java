@@ -18,7 +18,6 @@ import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.ClusterEvent.LinksProbed;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.model.configuration.LogFacts;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.store.LogFiles;
 import org.ordeal.runner.nemesis.NemesisJournal;
 
@@ -98,11 +97,6 @@ record FailureAnalysis(
                     && new LogFiles(node.directory()).find(logs.brokenStore()).isEmpty()
                     && node.lastLogLines(LOG_LINES).stream()
                         .anyMatch(line -> line.contains(OUT_OF_HEAP)));
-  }
-
-  /** Returns the same for a node that logs as Apache's broker does. */
-  static Optional<String> outOfHeap(ClusterNode node) {
-    return outOfHeap(node, SystemTraits.apache("", "").logFacts());
   }
 
   private static void ask(DiskControl disks, List<String> blamed) {

@@ -20,6 +20,7 @@ import org.ordeal.history.ClusterEvent.BrokersRestarted;
 import org.ordeal.history.ClusterEvent.NodeStarted;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.LogFacts;
 import org.ordeal.runner.load.ClientEnd;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.NemesisJournal;
@@ -32,7 +33,8 @@ import org.ordeal.workloads.control.Request.FinalRead;
  * <p>A node that has ended by itself is started again once, as an operator would, so that its
  * messages can be read. The history has the start, by which the verdict knows of the exit.
  */
-record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Progress progress) {
+record Recovery(
+    RunningCluster cluster, Fleet fleet, NemesisJournal journal, Progress progress, LogFacts logs) {
 
   private static final int LOG_LINES = 15;
   private static final int GROUP_LOG_LINES = 5;
@@ -76,7 +78,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
       if (node.state() == NodeState.GONE && node.member().kind() == NodeKind.CLIENT) {
         String message = ClientEnd.describe(node) + ".";
         ended.add(message);
-        harness = FailureAnalysis.outOfHeap(node).isPresent() ? message : harness;
+        harness = FailureAnalysis.outOfHeap(node, logs).isPresent() ? message : harness;
         progress.log(message + " Starting it again.");
         start(node);
       } else if (node.state() == NodeState.GONE) {
@@ -92,7 +94,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
           harness =
               message + " Something else on this machine killed it, perhaps for lack of memory.";
         }
-        harness = FailureAnalysis.outOfHeap(node).orElse(harness);
+        harness = FailureAnalysis.outOfHeap(node, logs).orElse(harness);
         progress.log(message + " Starting it again.");
         start(node);
       }

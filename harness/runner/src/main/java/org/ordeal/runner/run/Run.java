@@ -467,7 +467,7 @@ public final class Run {
     Map<String, List<Path>> oldFiles = ageing.backdate(facts);
     ageing.writeBack();
     nemesis.prepare();
-    Recovery recovery = new Recovery(cluster, fleet, journal, progress);
+    Recovery recovery = new Recovery(cluster, fleet, journal, progress, plan.traits().logFacts());
     FinalReadStage reader =
         new FinalReadStage(plan, context, progress, facts, clock, run, cluster, fleet, layout);
 
