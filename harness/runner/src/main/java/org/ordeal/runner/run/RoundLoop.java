@@ -110,7 +110,8 @@ record RoundLoop(
       int first = plan.timetable().starts().get(round);
       FaultRound steps = plan.timetable().rounds().get(round);
       List<Schedule.Entry> faults = steps.steps();
-      long due = eager && round > 0 ? 0 : startNanos + steps.startMillis() * 1_000_000;
+      long planned = startNanos + steps.startMillis() * 1_000_000;
+      long due = eager && round > 0 ? 0 : planned;
       if (!awaitFlow(round, flow, Math.max(due, busyNanos))) {
         facts.recovered(recovery.await(timeout()));
         facts.endsBefore(first, NoteKind.SERIES_ENDED, "no messages were acknowledged");
@@ -123,7 +124,7 @@ record RoundLoop(
       if (program != null) {
         program.beforeFault();
       }
-      awaitStartTime(steps);
+      sleepUntil(new StartTimes(plan).ofRound(clock.nanos(), planned));
       facts.roundBegins(first, faults.size(), plan.guarantee(plan.timetable().alone(round)));
       // Lost disks keep their whole distance, or a guarantee would take two of them for one.
       if (plan.request().faults().mixed()
@@ -138,6 +139,9 @@ record RoundLoop(
       HistoryMerge.Tail sinceBack = catchUp.begin();
       unfit = unfit == null ? read(round, faults, reader) : unfit;
       if (unfit == null) {
+        if (round + 1 < rounds()) {
+          sleepUntil(new StartTimes(plan).ofResumption(clock.nanos(), startNanos));
+        }
         busyNanos = resume();
         Optional<RuledCheck> early = judgeDuringCatchUp(reader);
         unfit = awaitCaughtUp(round + 1, sinceBack);
@@ -172,10 +176,8 @@ record RoundLoop(
     }
   }
 
-  private void awaitStartTime(FaultRound round) throws InterruptedException {
-    long now = clock.nanos();
-    long start = new StartTimes(plan).ofRound(now, startNanos + round.startMillis() * 1_000_000);
-    clock.sleep(Duration.ofNanos(start - now));
+  private void sleepUntil(long nanos) throws InterruptedException {
+    clock.await(() -> false, nanos);
   }
 
   private void awaitHealed(int round, boolean hurried) throws InterruptedException {

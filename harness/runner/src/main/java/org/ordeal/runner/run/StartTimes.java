@@ -11,10 +11,10 @@ import org.ordeal.runner.plan.SeededRandom;
 record StartTimes(RunPlan plan) {
 
   private static final long LOAD_PERIOD_NANOS = 4_000_000_000L;
-  private static final long ROUND_PERIOD_NANOS = 2_000_000_000L;
+  private static final long RESUMPTION_PERIOD_NANOS = 2_000_000_000L;
 
-  /** A round that is on time is noticed within this time, and need not wait for a whole period. */
-  private static final long NOTICE_NANOS = 200_000_000L;
+  /** Short, since further messages before a fault can repair what the last fault has left. */
+  private static final long ROUND_PERIOD_NANOS = 250_000_000L;
 
   /** Returns when the load begins. The seed shifts the grid against the servers' periodic tasks. */
   long ofLoad(long earliestNanos) {
@@ -22,9 +22,14 @@ record StartTimes(RunPlan plan) {
     return next(earliestNanos, Math.floorMod(phase, LOAD_PERIOD_NANOS), LOAD_PERIOD_NANOS);
   }
 
+  /** Returns when a load that began at a time goes on between two rounds. */
+  long ofResumption(long earliestNanos, long loadNanos) {
+    return next(earliestNanos, loadNanos, RESUMPTION_PERIOD_NANOS);
+  }
+
   /** Returns when a round begins that was planned for a time. */
   long ofRound(long earliestNanos, long plannedNanos) {
-    return next(earliestNanos, plannedNanos + NOTICE_NANOS, ROUND_PERIOD_NANOS);
+    return next(earliestNanos, plannedNanos, ROUND_PERIOD_NANOS);
   }
 
   private long next(long earliestNanos, long anchorNanos, long periodNanos) {
