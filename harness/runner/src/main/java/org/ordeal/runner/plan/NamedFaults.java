@@ -119,9 +119,9 @@ final class NamedFaults {
       FaultRound round = round(fault, around(fault, ordered, order), width, random, used).later(at);
       Entry inner = round.steps().getLast();
       if (inner.traits().has(SILENCES) && noticed.add(List.of(inner.fault(), inner.target()))) {
-        long lacking = Scheduler.outlasting(inner, reactionMillis).endMillis() - inner.endMillis();
-        round = round.map(step -> step.lasting(step.durationMillis() + lacking));
-        added += lacking;
+        FaultRound longer = Scheduler.outlasting(round, reactionMillis);
+        added += longer.endMillis() - round.endMillis();
+        round = longer;
       }
       List<Entry> steps = new ArrayList<>(round.steps());
       if (i > 0 && steps.getFirst().target().isRelative()) {

@@ -161,13 +161,21 @@ final class Scheduler {
     }
     boolean disks = FaultNeeds.of(all.schedule(), validator.catalogue()).hasDiskFaults();
     long lead = Math.max(warmUpMillis, disks ? WRITE_BACK_MILLIS : Timetable.MIN_GAP_MILLIS);
-    // The steps of a longer round keep their distances.
     List<FaultRound> noticed =
-        all.rounds().stream()
-            .map(r -> r.steps().size() > 1 ? r : r.map(step -> outlasting(step, reactionMillis)))
-            .toList();
+        all.rounds().stream().map(round -> outlasting(round, reactionMillis)).toList();
     Timetable trials = new Timetable(run.seed(), 0, noticed);
     return Timetable.join(IntStream.range(0, count).mapToObj(i -> trials.alone(i, lead)).toList());
+  }
+
+  /**
+   * Lengthens the innermost fault of a round, and the faults around it by as much. Steps that
+   * follow each other keep their distances.
+   */
+  static FaultRound outlasting(FaultRound round, long reactionMillis) {
+    Entry inner = round.steps().getLast();
+    boolean nested = round.steps().stream().allMatch(step -> step.endMillis() > inner.atMillis());
+    long lacking = outlasting(inner, reactionMillis).endMillis() - inner.endMillis();
+    return nested ? round.map(step -> step.lasting(step.durationMillis() + lacking)) : round;
   }
 
   /**

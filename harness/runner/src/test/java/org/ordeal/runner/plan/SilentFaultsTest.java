@@ -46,6 +46,16 @@ class SilentFaultsTest {
   }
 
   @Test
+  void shouldLengthenEachPowerLossWithinSlowSyncs() {
+    assertThat(generate(1, "power-loss:leader,slow-fsync", 0).rounds())
+        .hasSizeGreaterThan(2)
+        .map(round -> Scheduler.outlasting(round, REACTION_MILLIS).steps())
+        .filteredOn(steps -> steps.size() == 2)
+        .isNotEmpty()
+        .allMatch(steps -> steps.getLast().durationMillis() == REACTION_MILLIS);
+  }
+
+  @Test
   void shouldLeaveLongFaultsAndThoseOfClients() {
     String clients = "pause:client,partition:clients";
     assertThat(generate(1, clients, REACTION_MILLIS)).isEqualTo(generate(1, clients, 0));

@@ -61,7 +61,7 @@ class PlugInFaultTest {
       super(
           PLUG_IN,
           "resets machines",
-          FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED)
+          FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED, Trait.SILENCES)
               .worded("{nodes} {was} reset {at}."));
     }
 
@@ -161,7 +161,7 @@ class PlugInFaultTest {
         .extracting(Schedule.Entry::traits)
         .containsExactly(traits);
     assertThat(Files.readString(run.history()))
-        .contains("\"traits\":[\"ends-process\",\"drops-unsynced\"]");
+        .contains("\"traits\":[\"silences\",\"ends-process\",\"drops-unsynced\"]");
   }
 
   private RunPlan plan(
