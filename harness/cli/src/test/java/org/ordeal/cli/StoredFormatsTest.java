@@ -3,10 +3,13 @@ package org.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +134,33 @@ class StoredFormatsTest {
               assertThat(command.output()).contains("Use the release that wrote it");
               assertThat(command.code()).isEqualTo(ExitCode.USAGE.number());
             });
+  }
+
+  @Test
+  void shouldDecideAGateAndReadItsRunAsItsReleaseDid() throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(FORMATS.resolve("3/gate.zip"));
+        Stream<Path> entries = Files.walk(zip.getPath(""))) {
+      for (Path entry : entries.filter(Files::isRegularFile).toList()) {
+        Path file = directory.resolve(entry.toString());
+        Files.createDirectories(file.getParent());
+        Files.copy(entry, file);
+      }
+    }
+    String gate = "gate --policy=%1$s/ordeal-policy.yaml --store=%1$s/cand".formatted(directory);
+    RunDirectory run =
+        RunDirectory.existing(
+            directory.resolve("cand/tries/8f3ac68d-6d6f3c1f-0/durability/20270110T035543.409"));
+
+    CommandRun alone = CommandRun.of(gate.split(" "));
+    CommandRun compared = CommandRun.of((gate + " --baseline=" + directory + "/base").split(" "));
+
+    assertThat(alone.code()).as(alone.output()).isOne();
+    assertThat(compared.code()).as(compared.output()).isZero();
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).messages())
+        .isEqualTo(run.readResults().messages());
+    assertWhole(run.file("run.json"), run.info());
+    assertWhole(run.file("evidence.json"), run.evidence().orElseThrow());
+    assertWhole(run.results(), run.readResults());
   }
 
   /** Asserts that a document would be written with each value of its file. */
