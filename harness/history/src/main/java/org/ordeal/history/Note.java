@@ -65,6 +65,11 @@ public record Note(NoteKind kind, @JsonProperty("sentence") String message) {
     /** A broker of an audit began anew, and no longer knew the topic. */
     TOPIC_FORGOTTEN;
 
+    /** Returns whether it tells of a server, so that a gate compares it as a symptom. */
+    public boolean isSymptom() {
+      return this == NODE_ENDED || this == HOT_THREAD;
+    }
+
     /** Returns the spelling in documents, such as {@code node-ended}. */
     @Override
     public String toString() {

@@ -288,9 +288,11 @@ final class BuildGate {
     BaselineSource source = baseline == null ? BaselineSource.NONE : baseline.source;
     Tolerances tolerances = request.policy().tolerances();
     List<Acceptance> accepted = new ArrayList<>(tolerances.accepted());
-    if (tolerances.notes().contains(NoteKind.NODE_ENDED)) {
-      String reason = "it is among the policy's notes";
-      accepted.add(new Acceptance("", "", NoteKind.NODE_ENDED.label(), "", reason, LocalDate.MAX));
+    String reason = "it is among the policy's notes";
+    for (NoteKind note : tolerances.notes()) {
+      if (note.isSymptom()) {
+        accepted.add(new Acceptance("", "", note.label(), "", reason, LocalDate.MAX));
+      }
     }
     return plan.forGate(accepted, environment.today(), source);
   }

@@ -29,7 +29,6 @@ import org.ordeal.gate.TryRequest.BuildRole;
 import org.ordeal.gate.TryResult;
 import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.history.Note;
-import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.suite.ledger.SearchFailure;
@@ -160,10 +159,10 @@ final class RuleChecks {
             new RunDirectory(Path.of(directory))
                 .evidence().stream()
                     .flatMap(evidence -> evidence.notes().stream())
-                    // A node that ended is a symptom, which a baseline may share.
+                    // A baseline may share a symptom.
                     .filter(
                         note ->
-                            note.kind() != NoteKind.NODE_ENDED
+                            !note.kind().isSymptom()
                                 && !policy.tolerances().notes().contains(note.kind()))
                     .toList());
   }

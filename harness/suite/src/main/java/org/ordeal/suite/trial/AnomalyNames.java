@@ -19,8 +19,8 @@ public final class AnomalyNames {
                 Symptom.UNRECOVERED,
                 Symptom.FAILED_WALK,
                 RunSymptoms.FAILED_CHECK,
-                CaseScenario.DIFFERENT_ANSWER,
-                NoteKind.NODE_ENDED.label()))
+                CaseScenario.DIFFERENT_ANSWER),
+            Stream.of(NoteKind.values()).filter(NoteKind::isSymptom).map(NoteKind::label))
         .flatMap(names -> names)
         .distinct();
   }

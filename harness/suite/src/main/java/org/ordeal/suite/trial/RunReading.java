@@ -63,7 +63,7 @@ final class RunReading {
     List<RunPart> parts = RunPart.of(scenario, run);
     boolean aborted = InconclusiveReason.byMachine(gaps);
     RunSymptoms symptoms = new RunSymptoms(scenario, run, parts);
-    symptoms.addEndedNodes();
+    symptoms.addNotes();
     List<Occurrence> occurrences = symptoms.list(aborted ? List.of() : ofBroker(gaps));
     List<FaultTrials> trials = new ArrayList<>();
     parts.forEach(part -> trials.add(trials(part, occurrences)));

@@ -24,7 +24,6 @@ import org.ordeal.history.Incident.Aspect;
 import org.ordeal.history.Incident.LogPart;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
-import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -236,10 +235,10 @@ final class RunSymptoms {
         message);
   }
 
-  /** Adds a server that ended by itself, which no verdict counts if it came back. */
-  void addEndedNodes() {
+  /** Adds what no verdict counts: a server that ended and came back, or ran in a hot loop. */
+  void addNotes() {
     for (Note note : run.results().notes()) {
-      if (note.kind() == NoteKind.NODE_ENDED) {
+      if (note.kind().isSymptom()) {
         add(
             new Symptom(unexplained, note.kind().label(), "", LossPlace.NONE, Harm.GAP),
             1,

@@ -127,6 +127,18 @@ class BuildTest {
   }
 
   @Test
+  void shouldTakeAHotThreadForASymptomThatThePolicyCanAccept() throws IOException {
+    new FakeRun()
+        .note(NoteKind.HOT_THREAD)
+        .system("rocketmq:5.5.0", "cc33", "2026-12-01T10:00:00Z")
+        .writeTo(directory.resolve("store"));
+
+    assertThat(GateSetup.rule("").decide(directory).open()).isFalse();
+    assertThat(GateSetup.rule("").refusals(directory)).noneMatch(why -> why.contains("'notes:"));
+    assertThat(GateSetup.of("guarantees: [{}]\nnotes: [hot-thread]").refusals(directory)).isEmpty();
+  }
+
+  @Test
   void shouldJudgeEachSystemThatThePolicyNamesByItsOwnBuild() throws IOException {
     new FakeRun()
         .system("reference", "ee55", "2026-11-01T10:00:00Z")
