@@ -72,14 +72,23 @@ public final class BaselineComparison {
   private static Turns byTurns(FailureGroup group, Repeater own, Repeater baseline)
       throws InterruptedException {
     ImageAnomaly failure = group.anomaly();
-    Turns turns = new Turns(new ArrayList<>(), new ArrayList<>());
-    while (turns.baseline().size() < BASELINE_TURNS && differ(turns)) {
-      turns.baseline().add(!passes(baseline.repeat(group), failure));
-      if (turns.own().size() < OWN_TURNS && differ(turns)) {
-        turns.own().add(own.repeat(group).orElse(List.of()).stream().anyMatch(failure::resembles));
+    List<Boolean> ownFailed = new ArrayList<>();
+    List<Boolean> baselineFailed = new ArrayList<>();
+    while (baselineFailed.size() < BASELINE_TURNS && !ownFailed.contains(false)) {
+      Optional<List<ImageAnomaly>> outcome = baseline.repeat(group);
+      baselineFailed.add(!passes(outcome, failure));
+      if (baselineFailed.getLast()) {
+        return new Turns(ownFailed, baselineFailed, shows(outcome, failure));
+      }
+      if (ownFailed.size() < OWN_TURNS) {
+        ownFailed.add(shows(own.repeat(group), failure));
       }
     }
-    return turns;
+    return new Turns(ownFailed, baselineFailed, false);
+  }
+
+  private static boolean shows(Optional<List<ImageAnomaly>> outcome, ImageAnomaly failure) {
+    return outcome.orElse(List.of()).stream().anyMatch(failure::resembles);
   }
 
   /** A broker that fails with plain messages, perhaps on a foreign format, is asked for no more. */
@@ -87,9 +96,5 @@ public final class BaselineComparison {
     return outcome.isPresent()
         && outcome.get().stream()
             .noneMatch(one -> one.resembles(failure) || one.breaksPlainMessages());
-  }
-
-  private static boolean differ(Turns turns) {
-    return !turns.own().contains(false) && !turns.baseline().contains(true);
   }
 }

@@ -52,13 +52,14 @@ class BaselineComparisonTest {
 
     assertThat(turns)
         .containsOnlyKeys(0, 1, 2)
-        .containsEntry(0, new Turns(List.of(), List.of(true)));
+        .containsEntry(0, new Turns(List.of(), List.of(true), true));
     assertThat(turns)
         .containsEntry(
             1,
             new Turns(
                 nCopies(BaselineComparison.OWN_TURNS, true),
-                nCopies(BaselineComparison.BASELINE_TURNS, false)));
+                nCopies(BaselineComparison.BASELINE_TURNS, false),
+                false));
   }
 
   @ParameterizedTest
@@ -71,12 +72,14 @@ class BaselineComparisonTest {
                 .get(0));
 
     assertThat(turns.baseline()).hasSize(starts).endsWith(true);
+    assertThat(turns.alike()).isEqualTo(baseline.endsWith("NEVER_DELIVERED"));
   }
 
   @ParameterizedTest
   @CsvSource({"NEVER_DELIVERED -", "NEVER_DELIVERED ?", "NEVER_DELIVERED HANGS"})
   void shouldEndWhenTheFailureDoesNotRecur(String own) throws InterruptedException {
     assertThat(BaselineComparison.compare(List.of(NO_TIMER), build(own), always()))
-        .containsExactly(Map.entry(0, new Turns(List.of(true, false), List.of(false, false))));
+        .containsExactly(
+            Map.entry(0, new Turns(List.of(true, false), List.of(false, false), false)));
   }
 }

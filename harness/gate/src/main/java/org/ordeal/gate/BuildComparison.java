@@ -259,13 +259,13 @@ public final class BuildComparison {
 
   /**
    * Explorations record different loads, and Apache's broker has rare defects that few of them
-   * reach. So a small loss also counts as the baseline's if that fails on the same crash image.
+   * reach. So a small loss also counts as the baseline's if that loses alike on the same crash
+   * image.
    */
   private boolean baselineLosesAlike() {
     boolean onItsImages =
         largest() <= Samples.SMALL
-            && sameInputs().filter(input -> input.baseline().hits() > 0).count()
-                >= Samples.of(own, symptom).hits();
+            && sameInputs().filter(SameInput::alike).count() >= Samples.of(own, symptom).hits();
     // The files of a try that was killed do not tell where its messages are.
     boolean unplaced =
         symptom.place() == LossPlace.NONE

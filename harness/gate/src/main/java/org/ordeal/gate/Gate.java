@@ -187,7 +187,11 @@ public final class Gate {
       return RuleEvidence.NONE;
     }
     List<Demand> rows = plan.demands().stream().filter(row -> row.rule().equals(rule)).toList();
-    Set<String> kinds = rows.stream().flatMap(row -> row.kinds().stream()).collect(toSet());
+    Set<String> kinds = new HashSet<>();
+    for (Quota planned : rows.stream().flatMap(row -> row.quotas().stream()).toList()) {
+      kinds.add(planned.kind());
+      kinds.addAll(plan.kind(planned.kind()).shorter().values());
+    }
     kinds.remove(shown.kind());
     Set<String> faults =
         Stream.concat(rows.stream().map(Demand::fault), Stream.of(Symptom.ANY_FAULT))

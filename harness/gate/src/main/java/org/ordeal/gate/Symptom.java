@@ -46,6 +46,8 @@ public record Symptom(String fault, String anomaly, String detail, LossPlace pla
   /** The anomalies by which an acknowledged message, of any kind, reaches no consumer. */
   private static final Set<String> LOSSES =
       Stream.of(
+              AnomalyKind.DOES_NOT_START,
+              AnomalyKind.HANGS,
               AnomalyKind.LOST,
               AnomalyKind.UNREADABLE,
               AnomalyKind.GONE_AFTER_RESTART,

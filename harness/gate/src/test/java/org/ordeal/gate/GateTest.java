@@ -186,7 +186,9 @@ class GateTest {
 
   private static FakeBuild repeated(Samples own, Samples earlier) {
     Symptom lost = FakeGate.shown("lost", Harm.PLAIN_LOSS, 20).symptom();
-    return (_, _) -> List.of(new Occurrence(lost, 20, "", new SameInput("old", own, earlier)));
+    return (_, _) ->
+        List.of(
+            new Occurrence(lost, 20, "", new SameInput("old", own, earlier, earlier.hits() > 0)));
   }
 
   private static Samples samples(int hits, int tries) {
@@ -452,16 +454,30 @@ class GateTest {
 
   /** One exploration shows the loss, and none of the baseline. */
   @ParameterizedTest
-  @CsvSource({"2, 1, RARE", "2, 0, BROKEN", "50, 1, BROKEN"})
+  @CsvSource({
+    "2, 1, true, RARE",
+    "2, 1, false, BROKEN",
+    "2, 0, false, BROKEN",
+    "50, 1, true, BROKEN"
+  })
   void shouldExcuseOnlyASmallLossOnAnImageThatTheBaselineFailsToo(
-      long size, int failedBefore, Standing standing) {
+      long size, int failedBefore, boolean alike, Standing standing) {
     Symptom lost = FakeGate.shown("lost", Harm.PLAIN_LOSS, size).symptom();
-    var input = new SameInput("old", samples(0, 1), samples(failedBefore, 1));
+    var input = new SameInput("old", samples(0, 1), samples(failedBefore, 1), alike);
     gate.candidate.add(
         gate.result(
             "real", 0, 1, TryState.COMPLETE, List.of(new Occurrence(lost, size, "", input))));
 
     assertThat(standing(gate.play(SOUND, SOUND))).isEqualTo(standing);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"does-not-start", "hangs"})
+  void shouldCloseForABrokerThatOnceDidNotComeBack(String anomaly) {
+    Occurrence once = FakeGate.shown(anomaly, Harm.VIOLATION, 1);
+    gate.candidate.add(gate.result("real", 0, 1, TryState.COMPLETE, List.of(once)));
+
+    assertThat(standing(gate.play(SOUND, SOUND))).isEqualTo(Standing.BROKEN);
   }
 
   @Test

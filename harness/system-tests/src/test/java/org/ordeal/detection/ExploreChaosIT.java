@@ -68,8 +68,9 @@ class ExploreChaosIT {
         .groups()
         .forEach((group, own) -> turns.put(results.groups().get(group).anomaly().kind(), own));
     assertThat(turns)
-        .containsEntry(AnomalyKind.LOST, new Turns(List.of(), List.of(true)))
-        .containsEntry(AnomalyKind.NOT_DURABLE, new Turns(nCopies(5, true), nCopies(7, false)));
+        .containsEntry(AnomalyKind.LOST, new Turns(List.of(), List.of(true), true))
+        .containsEntry(
+            AnomalyKind.NOT_DURABLE, new Turns(nCopies(5, true), nCopies(7, false), false));
   }
 
   /** The fast way uses Apache's classes by reflection; if it breaks, no gate can open. */

@@ -1,5 +1,7 @@
 package org.ordeal.explore.results;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +19,15 @@ public record RepeatedFailures(String baselineDigest, Map<Integer, Turns> groups
 
   public static final String FILE = "repetitions.json";
 
-  /** The repetitions of one failure on each build; true for one that failed. */
-  public record Turns(List<Boolean> own, List<Boolean> baseline) {}
+  /**
+   * The repetitions of one failure on each build; true for one that failed.
+   *
+   * @param alike whether the baseline showed a resembling anomaly, and did not merely break down
+   */
+  public record Turns(
+      List<Boolean> own,
+      List<Boolean> baseline,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean alike) {}
 
   /** Reads the file of an exploration; empty if it had no baseline. */
   public static Optional<RepeatedFailures> read(Path exploration) {

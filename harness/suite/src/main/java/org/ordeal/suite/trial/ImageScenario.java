@@ -211,7 +211,11 @@ public record ImageScenario(Configuration configuration, long images) implements
     Turns turns = repeated.groups().get(group);
     return turns == null
         ? null
-        : new SameInput(repeated.baselineDigest(), samples(turns.own()), samples(turns.baseline()));
+        : new SameInput(
+            repeated.baselineDigest(),
+            samples(turns.own()),
+            samples(turns.baseline()),
+            turns.alike());
   }
 
   private static Samples samples(List<Boolean> failed) {

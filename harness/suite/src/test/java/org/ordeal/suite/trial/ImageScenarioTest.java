@@ -68,7 +68,7 @@ class ImageScenarioTest {
 
   @Test
   void shouldGiveAFailureItsRepetitionsAlsoInTheLedger() throws IOException {
-    Turns turns = new Turns(List.of(true, true), List.of(false, true));
+    Turns turns = new Turns(List.of(true, true), List.of(false, true), true);
     Documents.write(
         directory.resolve(RepeatedFailures.FILE), new RepeatedFailures("old", Map.of(0, turns)));
 
@@ -76,8 +76,18 @@ class ImageScenarioTest {
 
     assertThat(first.sameInput())
         .isEqualTo(
-            new SameInput("old", new Samples(List.of(1L, 1L)), new Samples(List.of(0L, 1L))));
+            new SameInput("old", new Samples(List.of(1L, 1L)), new Samples(List.of(0L, 1L)), true));
     assertThat(Documents.strict("It", Documents.text(first), Occurrence.class)).isEqualTo(first);
+  }
+
+  @Test
+  void shouldExcuseNothingByRepetitionsOfAnEarlierRelease() {
+    String turns = "{\"own\": [], \"baseline\": [true]}";
+    String input =
+        "{\"baselineDigest\": \"old\", \"candidate\": {\"amounts\": []}, \"baseline\": {\"amounts\": [1]}}";
+
+    assertThat(Documents.strict("It", turns, Turns.class).alike()).isFalse();
+    assertThat(Documents.strict("It", input, SameInput.class).alike()).isFalse();
   }
 
   @Test
