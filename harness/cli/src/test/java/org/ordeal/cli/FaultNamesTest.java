@@ -29,6 +29,7 @@ class FaultNamesTest {
           "RequiredFault",
           "FirstPolicy",
           "MatrixCell",
+          "SuggestedFault",
           "TestCluster",
           "TestEvent",
           "Variants");

@@ -85,7 +85,7 @@ class OptionValuesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"explore, sslPassword", "explore, apiKey", "matrix, pwd"})
+  @CsvSource({"explore, sslPassword", "explore, apiKey", "matrix, ordealPwd"})
   void shouldWriteNoSecretIntoAManifest(String command, String name) throws IOException {
     CommandRun run =
         printJob(

@@ -40,6 +40,8 @@ class SystemNamesTest {
               "Provider\\.java$",
               // These read container images and shell commands, which have the same words.
               "/lint/(container|deployment)/",
+              // It runs on Java 8 in the user's build, and cannot load a provider.
+              "/maven/PolicyMojo\\.java$",
               // The key under which the reference broker's answers are recorded.
               "/conformance/AnswerComparison\\.java$"));
 

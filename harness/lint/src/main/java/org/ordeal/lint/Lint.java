@@ -15,6 +15,7 @@ import org.ordeal.lint.deployment.Clusters.ClusterFiles;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
+import org.ordeal.lint.deployment.SuggestedFault;
 import org.ordeal.lint.deployment.UnreadWorkload;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
@@ -154,7 +155,7 @@ public final class Lint {
         complete ? deployment.map(ClusterSummary::of) : Optional.of(incomplete(cluster)),
         deployment
             .filter(whole -> whole.mistake().isEmpty())
-            .map(whole -> " --faults " + ClusterSummary.faultToTry(whole) + whole.options()),
+            .map(whole -> " --faults " + SuggestedFault.of(whole) + whole.options()),
         cluster.unread());
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ordeal.cluster.systems.DistributionProvider;
 import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Rollout;
@@ -17,8 +18,6 @@ import org.ordeal.model.store.RunDirectory;
  * did, and so often relative to the folder of that command.
  */
 public final class StoredBuild {
-  private static final String SCHEME = "dist:";
-
   private StoredBuild() {}
 
   /**
@@ -44,7 +43,8 @@ public final class StoredBuild {
    * If the result does not say that, or was copied, it begins here or else above the result.
    */
   public static String located(String system, Path result) {
-    if (!system.startsWith(SCHEME)) {
+    String folder = DistributionProvider.directoryOf(system).orElse(null);
+    if (folder == null) {
       return system;
     }
     Path here = Path.of("").toAbsolutePath();
@@ -54,12 +54,11 @@ public final class StoredBuild {
     for (Path above = realPath(result); above != null; above = above.getParent()) {
       starts.add(above);
     }
-    String folder = system.substring(SCHEME.length());
     return starts.stream()
         .filter(start -> Files.isDirectory(start.resolve(folder).resolve("lib")))
         .findFirst()
         .filter(start -> !start.equals(here))
-        .map(start -> SCHEME + start.resolve(folder).normalize())
+        .map(start -> DistributionProvider.nameOf(start.resolve(folder).normalize()))
         .orElse(system);
   }
 

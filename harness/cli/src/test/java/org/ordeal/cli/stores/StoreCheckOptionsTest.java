@@ -54,11 +54,11 @@ class StoreCheckOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "broker.conf, PASS, 120 messages",
-    "store broker.conf, PASS, 120 messages",
-    "store disk2, PASS, 120 messages",
-    "store disk2/commitlog, PASS, 120 messages",
-    "store store/commitlog disk2, PASS, 120 messages",
+    "broker.conf, UNKNOWN, no broker has tried it. Its log has 120 messages",
+    "store broker.conf, UNKNOWN, no broker has tried it. Its log has 120 messages",
+    "store disk2, UNKNOWN, no broker has tried it. Its log has 120 messages",
+    "store disk2/commitlog, UNKNOWN, no broker has tried it. Its log has 120 messages",
+    "store store/commitlog disk2, UNKNOWN, no broker has tried it. Its log has 120 messages",
     "store, UNKNOWN, Does storePathCommitLog name other folders?",
     "store other.conf, USAGE, There is no file",
     "store store broker.conf, USAGE, one property file for each store"
@@ -80,8 +80,11 @@ class StoreCheckOptionsTest {
   @Test
   void shouldNotMixACopyWithTheLogOfTheOriginal() throws IOException {
     FileTree.copy(directory.resolve("store"), Files.createDirectory(directory.resolve("copy")));
-    assertThat(check("copy broker.conf", false)).startsWith("UNKNOWN");
-    assertThat(check("copy disk2 broker.conf", false)).startsWith("PASS");
+    assertThat(check("copy broker.conf", false))
+        .startsWith("UNKNOWN")
+        .doesNotContain("120 messages");
+    assertThat(check("copy disk2 broker.conf", false))
+        .contains("no broker has tried it. Its log has 120 messages");
   }
 
   @Test

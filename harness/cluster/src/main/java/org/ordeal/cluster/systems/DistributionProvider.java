@@ -17,9 +17,23 @@ import org.ordeal.model.failure.UsageException;
 /** {@code dist:<directory>}: an unpacked binary release of RocketMQ, or of a build of it. */
 public final class DistributionProvider implements SystemProvider {
 
+  private static final String SCHEME = "dist:";
+
+  /** Returns the name of the system in a directory. */
+  public static String nameOf(Path directory) {
+    return SCHEME + directory;
+  }
+
+  /** Returns the directory that the name of a system has; empty for another kind of system. */
+  public static Optional<String> directoryOf(String system) {
+    return system.startsWith(SCHEME)
+        ? Optional.of(system.substring(SCHEME.length()))
+        : Optional.empty();
+  }
+
   @Override
   public String usage() {
-    return "dist:<directory>";
+    return SCHEME + "<directory>";
   }
 
   @Override

@@ -58,19 +58,6 @@ public final class ClusterSummary {
     return String.join(" ", messages);
   }
 
-  /** Returns the fault that is most worth a try: one that can lose messages, if there is any. */
-  public static String faultToTry(Deployment cluster) {
-    LossForecast forecast = cluster.master().forecast();
-    if (!forecast.keeps(FaultImpact.KILL_ONE)) {
-      return "kill:leader";
-    }
-    boolean onlyDisk =
-        forecast.keeps(FaultImpact.POWER_MANY)
-            && !forecast.keeps(FaultImpact.DISK_LOST)
-            && cluster.sizes().getFirst() > 1;
-    return onlyDisk ? "disk-loss:leader" : "power-loss:all";
-  }
-
   private static String description(Deployment cluster) {
     int brokers = cluster.sizes().stream().mapToInt(Integer::intValue).sum();
     String weakest = cluster.alike() ? "" : cluster.master().file().group();

@@ -31,7 +31,6 @@ import org.ordeal.gate.TryResult.TryId;
 import org.ordeal.gate.TryResult.TryState;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.holds.HoldTrial;
-import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.SpecFile;
@@ -145,12 +144,7 @@ final class RowText {
 
   private boolean cutsOffBeforeKill() {
     Servers cluster = rule == null ? null : rule.cluster();
-    return cluster != null
-        && row.fault().equals("kill")
-        && RequiredFault.parse("kill", true)
-                .round(RunSpec.of("durability").withCluster(cluster))
-                .size()
-            > 1;
+    return cluster != null && RequiredFault.cutsOffBeforeKill(row.fault(), cluster);
   }
 
   private Stream<Finding> permitted() {

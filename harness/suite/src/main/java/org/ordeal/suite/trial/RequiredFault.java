@@ -105,6 +105,12 @@ public record RequiredFault(
     return FaultCatalogue.ofClassPath().round(request, run);
   }
 
+  /** Returns whether the fault of a row is a kill before which the master is cut off. */
+  public static boolean cutsOffBeforeKill(String fault, RunSpec.Servers cluster) {
+    return fault.equals("kill")
+        && parse(fault, true).round(RunSpec.of("durability").withCluster(cluster)).size() > 1;
+  }
+
   /**
    * A guarantee is about a cluster in service. If a fault took the files of a cluster's first
    * start, no broker might start again, on either build, and a new loss would stay hidden.
