@@ -42,7 +42,7 @@ public final class PairScenes {
 
   /** Returns a random number and a time for each of some requests to a pool. */
   private static String serve(Runnable inEachRequest) throws InterruptedException {
-    StringBuffer answers = new StringBuffer();
+    StringBuilder answers = new StringBuilder();
     Random random = new Random();
     try (ExecutorService pool = Executors.newFixedThreadPool(4, task -> new Thread(task, "pool"))) {
       for (int request = 0; request < 200; request++) {

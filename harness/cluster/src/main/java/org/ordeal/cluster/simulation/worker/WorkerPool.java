@@ -104,7 +104,7 @@ public final class WorkerPool implements AutoCloseable {
 
   /** Ends the workers that are of no more use, and takes the last used one that fits an order. */
   private synchronized Optional<SimulationWorker> takeWarm(TrialOrder order, Compilers compilers) {
-    for (SimulationWorker warm : idle) {
+    for (SimulationWorker warm : List.copyOf(idle)) {
       // A further processor lowers the average, which is no reason to give up thorough code.
       if (warm.compilers().compareTo(compilers) < 0 || warm.isWornOut(order)) {
         end(warm);
