@@ -86,7 +86,7 @@ final class SecondOpinion {
           own,
           engine.check(own.verdict() == Verdict.FAIL ? BlamedPart.of(reduced, BUDGET) : reduced));
     } catch (EnvironmentException offline) {
-      whyMissing = "Knossos could not be fetched: " + offline.getMessage();
+      whyMissing = String.valueOf(offline.getMessage());
       return new RuleCheck(
           KEY,
           use == KnossosUse.REQUIRED ? Standing.UNDECIDED : Standing.SKIPPED,
