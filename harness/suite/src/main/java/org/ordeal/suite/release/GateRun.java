@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.simulation.worker.WorkerPool;
 import org.ordeal.gate.Harm;
 import org.ordeal.gate.Occurrence;
 import org.ordeal.gate.TrialKind.Repetition;
@@ -82,7 +83,12 @@ final class GateRun {
       nextReport = Instant.now().plus(BETWEEN_REPORTS);
     }
     missing = ofShare(gate.missing(persistence), share);
+    WorkerPool.shared().expect((int) missing.stream().filter(GateRun::isSimulated).count());
     return inTime(share).limit(LOOK_AHEAD).map(this::job).toList();
+  }
+
+  private static boolean isSimulated(MissingTry wanted) {
+    return wanted.scenario().repetition() == Repetition.EXACT;
   }
 
   private List<MissingTry> ofShare(List<MissingTry> tries, Shard share) {
@@ -118,10 +124,7 @@ final class GateRun {
     Job.Interruptible<TryState> work =
         () -> {
           announce(wanted);
-          Progress counters =
-              wanted.scenario().repetition() == Repetition.EXACT
-                  ? _ -> {}
-                  : counters(testbed.progress());
+          Progress counters = isSimulated(wanted) ? _ -> {} : counters(testbed.progress());
           TryResult result = wanted.gate().make(wanted.request(), testbed, command, counters);
           if (result.state() != TryState.COMPLETE) {
             aborts.merge(wanted.series(), result.state() == TryState.SPOILED ? 0 : 1, Integer::sum);
