@@ -1,4 +1,5 @@
 # A harmless build that changes the timing in six ways at once, for 'benchmarks/simulation.sh pairs'.
+# Clients see its further field, so it fails the conformance cases.
 release: 5.5.1
 forks:
   - name: timing
