@@ -84,6 +84,13 @@ class DistributionProviderTest {
   }
 
   @Test
+  void shouldRefuseAnotherVersionOfAClassInAMultiReleaseJar() throws IOException {
+    jar("lib/z.jar", "META-INF/versions/11/" + COMMIT_LOG, "never syncs");
+
+    assertRefused("store.jar", "z.jar");
+  }
+
+  @Test
   void shouldAcceptEqualCopiesAndConflictsOfOtherLibraries() throws IOException {
     jar("lib/copy.jar", COMMIT_LOG, "syncs");
     jar("lib/annotations-1.jar", "javax/Nullable.class", "1");
